@@ -85,6 +85,12 @@ final class Connection {
         return !isClosed.get() && lettuce.isOpen();
     }
 
+    /// Lets requests to different keys overtake each other: those of different threads have no order, and a bulk write
+    /// promises none. The reply does not matter, because a server that refuses is only slower.
+    void orderByKey() {
+        var unused = dispatch(List.of(Request.of("CLIENT", "CAPA", "key-order")));
+    }
+
     /// From now on the session gets this connection's token before a caller gets a reply.
     synchronized void carry(Session carried) {
         session = carried;

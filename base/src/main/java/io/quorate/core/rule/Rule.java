@@ -557,7 +557,18 @@ public enum Rule {
     /// A leader gives no read index to a follower that knows other metadata, such as tables or users.
     READ_INDEX_NAMES_METADATA(Part.FOLLOWER_READ, "give a read index to a follower with other metadata"),
     /// A linearizable read that meets an expired key on a follower goes to the leader.
-    FOLLOWER_SHOWS_NO_EXPIRY(Part.FOLLOWER_READ, "show a key as expired on a follower, without a record");
+    FOLLOWER_SHOWS_NO_EXPIRY(Part.FOLLOWER_READ, "show a key as expired on a follower, without a record"),
+
+    /// With `pipeline-order=connection`, a request waits for the earlier ones that other partitions have not answered.
+    CONNECTION_KEEPS_ORDER(Part.ORDER, "a request overtakes a forwarded one of another partition"),
+    /// A message waits for the earlier writes of its connection.
+    MESSAGE_FOLLOWS_WRITES(Part.ORDER, "a message overtakes a forwarded write"),
+    /// A script never runs beside a request of its connection to another partition.
+    SCRIPT_KEEPS_ORDER(Part.ORDER, "a script with an undeclared key is pipelined over partitions"),
+    /// Requests share no transaction if a client waits for data in one of their keys.
+    SHARING_SPARES_WAITERS(Part.ORDER, "a pop in a shared transaction overtakes a waiter"),
+    /// The requests of a shared transaction whose decision is unknown do not run again.
+    SHARED_DOUBT_IS_UNCERTAIN(Part.ORDER, "requests run again although their shared transaction may be applied");
 
     /// The part of the system that a rule belongs to. Each part has its own simulation.
     public enum Part {
@@ -613,7 +624,10 @@ public enum Rule {
         SHARD,
 
         /// Linearizable reads on followers.
-        FOLLOWER_READ
+        FOLLOWER_READ,
+
+        /// The order of a connection's requests.
+        ORDER
     }
 
     private final Part part;

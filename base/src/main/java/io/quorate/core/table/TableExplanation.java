@@ -42,6 +42,7 @@ public final class TableExplanation {
         lines.add("Write: " + write());
         lines.add("Read: " + read());
         lines.add("Several partitions: " + transactions());
+        lines.add("Pipelines: " + pipelines());
         lines.addAll(time.promises());
         lines.add("A node crashes: " + crash());
         lines.add("The network is cut: " + cut());
@@ -97,6 +98,21 @@ public final class TableExplanation {
         return own + ". But " + (mayLose ? "a failover may cut off a write within one partition" : "")
                 + (mayLose && readsCopies ? ", and " : "")
                 + (readsCopies ? "a read at the table's level may be stale and see half a transaction." : ".");
+    }
+
+    private String pipelines() {
+        String name = "pipeline-order=" + setting.pipelineOrder().word();
+        String byKey =
+                "a connection's requests to one key take effect in order, and a message follows the writes before it.";
+        if (setting.pipelineOrder() == PipelineOrder.KEY) {
+            return "with " + name + ", " + byKey + " Requests to different partitions run side by side at no cost, and"
+                    + " may overtake each other: CONFIG SET pipeline-order connection ends that.";
+        }
+        if (isLeaderEnough() || table.read() != ReadLevel.LINEARIZABLE)
+            return byKey + " This table is not linearizable, so " + name + " does not order or slow down its requests.";
+        return "with " + name + ", a connection's requests take effect in their order, for every observer. Over several"
+                + " partitions they wait for each other, or share a transaction of three commits: CONFIG SET pipeline-order"
+                + " key is faster, and keeps only the order of each key.";
     }
 
     private String crash() {

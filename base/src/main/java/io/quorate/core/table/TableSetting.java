@@ -12,8 +12,14 @@ import java.util.SortedMap;
 /// @param zoneCount number of zones of the members, at least 1
 /// @param hasTransactions true if a request may have keys of several partitions
 /// @param regions the sizes of the members' regions, by name; the empty name stands for members without one
+/// @param pipelineOrder the order of a connection's requests
 public record TableSetting(
-        boolean isCluster, int memberCount, int zoneCount, boolean hasTransactions, SortedMap<String, Size> regions) {
+        boolean isCluster,
+        int memberCount,
+        int zoneCount,
+        boolean hasTransactions,
+        SortedMap<String, Size> regions,
+        PipelineOrder pipelineOrder) {
     /// A single node.
     public static final TableSetting SINGLE_NODE = new TableSetting(false, 1, 1);
 
@@ -31,6 +37,16 @@ public record TableSetting(
         }
     }
 
+    /// A setting with the order of a new cluster.
+    public TableSetting(
+            boolean isCluster,
+            int memberCount,
+            int zoneCount,
+            boolean hasTransactions,
+            SortedMap<String, Size> regions) {
+        this(isCluster, memberCount, zoneCount, hasTransactions, regions, PipelineOrder.CONNECTION);
+    }
+
     /// A setting without regions.
     public TableSetting(boolean isCluster, int memberCount, int zoneCount, boolean hasTransactions) {
         this(isCluster, memberCount, zoneCount, hasTransactions, Collections.emptySortedMap());
@@ -39,6 +55,11 @@ public record TableSetting(
     /// The setting of a new cluster, or of a single node.
     public TableSetting(boolean isCluster, int memberCount, int zoneCount) {
         this(isCluster, memberCount, zoneCount, isCluster);
+    }
+
+    /// The same setting with another order.
+    public TableSetting with(PipelineOrder order) {
+        return new TableSetting(isCluster, memberCount, zoneCount, hasTransactions, regions, order);
     }
 
     /// Number of replicas that each partition of a placement class has.

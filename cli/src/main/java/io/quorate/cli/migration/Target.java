@@ -41,7 +41,7 @@ final class Target implements AutoCloseable {
     /// @param database number of the database
     Target(Server server, int database) throws IOException {
         this(server, database, _ -> false);
-        client = server.connect(database);
+        client = connect();
     }
 
     /// A target that connects with its first request.
@@ -52,6 +52,18 @@ final class Target implements AutoCloseable {
         this.database = database;
         this.waitsOn = waitsOn;
         limits = new SizeLimits(server);
+    }
+
+    /// Keys are independent of each other, so a cluster need not order them. A server that refuses that is only slower.
+    private RespClient connect() throws IOException {
+        RespClient opened = server.connect(database);
+        try {
+            var _ = opened.ask("CLIENT", "CAPA", "key-order");
+            return opened;
+        } catch (IOException broken) {
+            opened.close();
+            throw broken;
+        }
     }
 
     /// Opens a further connection to the same database.
@@ -163,7 +175,7 @@ final class Target implements AutoCloseable {
 
     /// Sends the requests that are not too large. The others get refusals in their places.
     private Replies send(List<String[]> requests) throws IOException {
-        if (client == null) client = server.connect(database);
+        if (client == null) client = connect();
         RespClient open = client;
         List<String[]> fitting = new ArrayList<>(requests.size());
         List<Replies> replies = new ArrayList<>(requests.size());

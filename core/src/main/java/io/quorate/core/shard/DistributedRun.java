@@ -5,11 +5,10 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.shard.coordinator.SpanningRequests;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.Run;
-import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.Verdict;
 
 /// Runs a request as a transaction over several partitions, which this shard coordinates: see [SpanningRequests].
-record DistributedRun(ShardContext shard, Features features, Responder responder) implements Run {
+record DistributedRun(Features features, Responder responder) implements Run {
     @Override
     public Verdict begin(Request request) {
         return features.spanning.requests.hold(request);
@@ -38,6 +37,6 @@ record DistributedRun(ShardContext shard, Features features, Responder responder
 
     @Override
     public void answer(Request request, Reply reply, long seen, long done) {
-        shard.gate().answer(request.connection(), features.spanning.requests.pending(request, reply));
+        responder.send(request, features.spanning.requests.pending(request, reply));
     }
 }

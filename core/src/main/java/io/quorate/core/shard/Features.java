@@ -19,6 +19,7 @@ import io.quorate.core.shard.lock.Locks;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.multi.TransactionCommands;
 import io.quorate.core.shard.multi.Watches;
+import io.quorate.core.shard.order.Order;
 import io.quorate.core.shard.partition.KeyspaceCounts;
 import io.quorate.core.shard.partition.PartitionContext;
 import io.quorate.core.shard.pieces.Pieces;
@@ -53,6 +54,7 @@ final class Features {
     final CausalRequests causal;
     final Receipts receipts;
     final Forwarding forwarding;
+    final Order order;
     final FollowerReads followerReads;
     final ReplicaCounts replicaCounts;
     final ScatterGather scatter;
@@ -92,6 +94,7 @@ final class Features {
         receipts = new Receipts(shard.partitions(), new TableStates(shard.env(), shard.partitions())::of);
         forwarding = new Forwarding(shard, leaders);
 
+        order = new Order(shard);
         replicaCounts = new ReplicaCounts(shard.partitions(), forwarding);
         scatter = new ScatterGather(shard, forwarding, causal, storage.memory().readBytesMax());
         blocking = new BlockingRequests(shard, forwarding);

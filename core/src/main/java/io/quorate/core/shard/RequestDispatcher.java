@@ -8,6 +8,7 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Invariant;
 import io.quorate.core.shard.blocking.BlockingRequests;
+import io.quorate.core.shard.order.SharedTransactions;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.KeyspaceCounts;
 import io.quorate.core.shard.request.Address;
@@ -33,7 +34,8 @@ record RequestDispatcher(
         Admission admission,
         RequestRouter router,
         CommandExecutor executor,
-        Responder responder)
+        Responder responder,
+        SharedTransactions shared)
         implements Scheduler.Stages {
     /// Connects the stages.
     static RequestDispatcher of(
@@ -46,10 +48,11 @@ record RequestDispatcher(
         var admission = new Admission(shard.lifecycle(), features.authorizer);
         var responder = new Responder(shard, features, counts, observer);
         var local = new LocalRun(shard, features, backpressure, responder);
-        var distributed = new DistributedRun(shard, features, responder);
+        var distributed = new DistributedRun(features, responder);
         var router = new RequestRouter(shard, features, resolver, backpressure, local, distributed);
         var executor = new CommandExecutor(shard, features, router, new Committer(features, responder), observer);
-        return new RequestDispatcher(shard, features, admission, router, executor, responder);
+        var shared = new SharedTransactions(shard, features.order, new SharingStages(features, router, observer));
+        return new RequestDispatcher(shard, features, admission, router, executor, responder, shared);
     }
 
     @Override
@@ -84,7 +87,8 @@ record RequestDispatcher(
         Verdict verdict = admission.admit(request);
         if (request.isExec() || request.command().isScripting()) verdict = noteScripts(request, verdict);
         if (verdict.goesOn()) verdict = router.route(request);
-        if (verdict == ROUTED) start(request);
+        if (verdict == ROUTED) verdict = features.order.follow(request);
+        if (verdict == ROUTED) start(shared.begunBy(request));
         else if (verdict instanceof Verdict.Answer(var reply)) shard.gate().answer(connection, reply);
         else if (verdict instanceof Verdict.Refuse(Reply error)) responder.refuse(connection, request.isExec(), error);
         else Invariant.check("a request is routed before it waits", verdict == TAKEN);
@@ -101,7 +105,8 @@ record RequestDispatcher(
 
     /// Makes the first attempt.
     private void start(Request request) {
-        boolean isShown = request.connection().client().isShown();
+        boolean isShown =
+                request.sharing() == null && request.connection().client().isShown();
         byte[][] arguments = request.arguments();
         if (isShown) MonitorFeed.before(request);
         features.hotKeys.count(request);

@@ -47,8 +47,7 @@ record RequestRouter(
 
     /// Gives a request its target, or a plan over several partitions.
     Verdict route(Request request) {
-        Verdict verdict = features.spanning.scripts.follow(request);
-        if (verdict.goesOn()) verdict = features.forwarding.followMoves(request);
+        Verdict verdict = features.forwarding.followMoves(request);
         if (!verdict.goesOn()) return verdict;
         try {
             features.bulk.count(request);
@@ -63,7 +62,6 @@ record RequestRouter(
         if (verdict.goesOn()) verdict = MultiState.enqueue(request);
         if (verdict.goesOn()) verdict = refuseIfMisdirected(request);
         if (verdict.goesOn()) verdict = features.causal.awaitSession(request);
-        if (verdict.goesOn()) verdict = features.spanning.scripts.precede(request);
         return verdict.goesOn() ? ROUTED : verdict;
     }
 
@@ -80,7 +78,6 @@ record RequestRouter(
         request.endAttempt();
         request.routeTo(shard.partitions().several(own.with(demand, MultiState.mayWrite(request), false)));
         request.show(PartitionLog.NEWEST);
-        Forwarding.spans(request);
     }
 
     /// @throws Refusal as [TargetResolver#targetOf]

@@ -14,6 +14,7 @@ import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.PendingReply;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.shard.request.Sharing;
 import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.shard.request.WaitReason;
 import java.util.List;
@@ -111,15 +112,23 @@ record Responder(ShardContext shard, Features features, KeyspaceCounts counts, C
 
     /// Answers a routed request that will not run here again.
     void finish(Request request, PendingReply reply) {
+        if (!reply.isReleased()) features.order.sentAway(request);
         // Inside a transaction only EXEC reads, and it ends the transaction whatever its outcome.
         if (MultiState.isOpen(request.connection())) features.transactions.end(request.connection());
         shard.scheduler().end(request);
-        shard.gate().answer(request.connection(), reply);
+        send(request, reply);
     }
 
-    /// Reports a request to the observer. The end of a wait is no command of a user.
+    /// Puts the reply of a request that has ended into its connection's line.
+    void send(Request request, PendingReply reply) {
+        Sharing sharing = request.sharing();
+        if (sharing != null) sharing.answer(reply);
+        else shard.gate().answer(request.connection(), reply);
+    }
+
+    /// Reports a request to the observer. The end of a wait and a shared transaction are no commands of a user.
     void count(Request request, Reply reply) {
-        if (RemoteWaiters.isEndOfWait(request)) return;
+        if (RemoteWaiters.isEndOfWait(request) || request.sharing() != null) return;
         Traffic traffic = request.target().partition().traffic();
         if (request.target().number() >= 0 && traffic.count() && !request.isExec()) {
             List<byte[]> keys = request.command().keysOf(request.arguments());

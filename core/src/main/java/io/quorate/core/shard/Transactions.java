@@ -7,7 +7,6 @@ import io.quorate.core.shard.blocking.BlockingRequests;
 import io.quorate.core.shard.blocking.Turns;
 import io.quorate.core.shard.coordinator.Attempts;
 import io.quorate.core.shard.coordinator.Cuts;
-import io.quorate.core.shard.coordinator.ScriptOrder;
 import io.quorate.core.shard.coordinator.SpanningRequests;
 import io.quorate.core.shard.coordinator.TransactionCounts;
 import io.quorate.core.shard.multi.Watches;
@@ -35,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 public final class Transactions {
     final Participants participants;
     final SpanningRequests requests;
-    final ScriptOrder scripts;
     private final TxnNetwork network;
     private final Cuts cuts;
     private final Turns turns;
@@ -65,10 +63,10 @@ public final class Transactions {
                         reservations,
                         commitWait,
                         forms,
-                        blocking::serveKeys),
+                        blocking::serveKeys,
+                        row -> blocking.keyWaits().count(row) > 0),
                 network);
         requests = new SpanningRequests(shard, storage, attempts, blocking, commitWait, longScript, scatter::divide);
-        scripts = new ScriptOrder(shard);
         turns = blocking.turns();
         cuts = new Cuts(attempts);
         network.deliverTo((from, message) -> {

@@ -33,6 +33,7 @@ public final class TxnCodec {
     private static final int REFUSED = 15;
     private static final int CHANGED = 16;
     private static final int SIZED = 17;
+    private static final int SHARED_READ = 25;
     private static final int RESERVE = 30;
     private static final int PIECE = 31;
 
@@ -45,7 +46,7 @@ public final class TxnCodec {
         Header header = message.header();
         switch (message) {
             case TxnMessage.Read read -> {
-                put(READ, header, sink);
+                put(read.isShared() ? SHARED_READ : READ, header, sink);
                 read.grant().encode(sink);
                 sink.putByte(KINDS.indexOf(read.kind()));
                 put(read.mayWait(), sink);
@@ -168,7 +169,7 @@ public final class TxnCodec {
         int kind = source.getByte();
         var header = new Header(TxnId.decode(source), Lists.number(source), source.getVarint());
         return switch (kind) {
-            case READ ->
+            case READ, SHARED_READ ->
                 new TxnMessage.Read(
                         header,
                         Grant.decode(source),
@@ -176,7 +177,8 @@ public final class TxnCodec {
                         flag(source),
                         Lists.number(source),
                         source.getVarint(),
-                        Needs.decode(source));
+                        Needs.decode(source),
+                        kind == SHARED_READ);
             case RELEASE ->
                 new TxnMessage.Release(
                         header,

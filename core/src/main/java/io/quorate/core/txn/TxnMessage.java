@@ -39,12 +39,20 @@ public sealed interface TxnMessage {
     /// @param mayWait whether to queue for rows that a running transaction holds
     /// @param patienceMillis silence of the coordinator after which the hold ends
     /// @param bytesMax a larger answer is only announced, by [Sized]
+    /// @param isShared whether several requests share the transaction
     record Read(
-            Header header, Grant grant, Hold.Kind kind, boolean mayWait, int patienceMillis, long bytesMax, Needs needs)
+            Header header,
+            Grant grant,
+            Hold.Kind kind,
+            boolean mayWait,
+            int patienceMillis,
+            long bytesMax,
+            Needs needs,
+            boolean isShared)
             implements ToLeader {
         /// The same question with room for a larger answer.
         public Read allowing(long bytes) {
-            return new Read(header, grant, kind, mayWait, patienceMillis, bytes, needs);
+            return new Read(header, grant, kind, mayWait, patienceMillis, bytes, needs, isShared);
         }
     }
 

@@ -154,6 +154,15 @@ class WaitingTest {
                     node.rest();
                 });
             }
+            case ORDER -> {
+                var cluster = new ShardCluster(Rules.ALL).lead(1, 1);
+                ClusterNode node = cluster.node(2);
+                ClusterNode.Session client = node.connectPlain().say("SET a 1").say("DBSIZE");
+                yield new Story(node.shard, client.connection, client.heard(), () -> {
+                    cluster.rest();
+                    client.heard().removeIf(reply -> reply.contains("OK"));
+                });
+            }
             case PARTS -> {
                 var cluster = new ShardCluster(Rules.ALL).lead(1, 1);
                 ClusterNode node = cluster.node(2);

@@ -4,6 +4,7 @@ import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.Versioned;
+import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Table;
 import io.quorate.core.time.HybridTime;
@@ -299,6 +300,14 @@ public sealed interface Change extends Versioned {
 
     /// Sets `repair-after` for the whole cluster; 0 for never.
     record RepairTimeSet(long millis) implements OfRepair {}
+
+    /// Sets `pipeline-order` for the whole cluster.
+    record PipelineOrderSet(PipelineOrder order) implements Change {
+        @Override
+        public int levelNeeded() {
+            return FeatureLevel.ONE_REDIS;
+        }
+    }
 
     /// An [absent][Seating#absent] replica has returned, and has given its rows to the present ones.
     ///

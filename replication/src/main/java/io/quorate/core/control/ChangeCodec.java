@@ -2,6 +2,7 @@ package io.quorate.core.control;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.Table;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -56,6 +57,7 @@ public final class ChangeCodec {
     private static final int HANDED_OVER = 45;
     private static final int FOLLOWERS_SET = 46;
     private static final int SHARDS_RAISED = 47;
+    private static final int PIPELINE_ORDER_SET = 48;
 
     private ChangeCodec() {}
 
@@ -74,6 +76,10 @@ public final class ChangeCodec {
             }
             case Change.OfMoves ofMoves -> encodeOfMoves(ofMoves, sink);
             case Change.OfRepair ofRepair -> encodeOfRepair(ofRepair, sink);
+            case Change.PipelineOrderSet set -> {
+                sink.putByte(PIPELINE_ORDER_SET);
+                sink.putText(set.order().name());
+            }
             case Change.Joined joined -> {
                 sink.putByte(JOINED);
                 joined.newcomer().encode(sink);
@@ -363,6 +369,7 @@ public final class ChangeCodec {
             case MARKED -> new Change.Marked(NodeId.decode(source), source.getOneOf(Condition.values()));
             case SUBSTITUTED -> new Change.Substituted(NodeId.decode(source), NodeId.decode(source));
             case REBORN -> new Change.Reborn(Newcomer.decode(source), NodeId.decode(source));
+            case PIPELINE_ORDER_SET -> new Change.PipelineOrderSet(source.getOneOf(PipelineOrder.values()));
             case REPAIR_TIME_SET -> new Change.RepairTimeSet(source.getVarint());
             case HANDED_OVER ->
                 new Change.HandedOver(PartitionId.decode(source), source.getVarint(), NodeId.decode(source));

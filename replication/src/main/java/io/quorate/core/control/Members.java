@@ -11,6 +11,7 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
@@ -29,8 +30,9 @@ import org.jspecify.annotations.Nullable;
 /// @param byId includes removed nodes
 /// @param repairAfterMillis the silence after which a member is dead, 0 for never; empty while the controller's own
 ///     setting holds
-public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMillis) {
-    static final Members NONE = new Members(Collections.emptySortedMap(), OptionalLong.empty());
+/// @param pipelineOrder the order that all members give their clients
+public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMillis, PipelineOrder pipelineOrder) {
+    static final Members NONE = new Members(Collections.emptySortedMap(), OptionalLong.empty(), PipelineOrder.KEY);
 
     public Members {
         byId = Sorted.copyOf(byId);
@@ -191,7 +193,11 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
 
     Members repairingAfter(long millis) {
         unless(millis >= 0, "repair after " + millis + " ms");
-        return new Members(byId, OptionalLong.of(millis));
+        return new Members(byId, OptionalLong.of(millis), pipelineOrder);
+    }
+
+    Members ordering(PipelineOrder order) {
+        return new Members(byId, repairAfterMillis, order);
     }
 
     Members leaving(NodeId id) {
@@ -266,7 +272,7 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
     }
 
     private Members with(Member member) {
-        return new Members(Sorted.with(byId, member.id(), member), repairAfterMillis);
+        return new Members(Sorted.with(byId, member.id(), member), repairAfterMillis, pipelineOrder);
     }
 
     void encode(ByteSink sink, boolean hasConditions) {
@@ -279,9 +285,9 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
     static Members decode(ByteSource source, boolean hasConditions) {
         SortedMap<NodeId, Member> byId = new TreeMap<>();
         for (Member member : Fields.list(source, NodeId.BYTES, Member::decode)) byId.put(member.id(), member);
-        if (!hasConditions) return new Members(byId, OptionalLong.empty());
+        if (!hasConditions) return new Members(byId, OptionalLong.empty(), PipelineOrder.KEY);
         byId.replaceAll((_, member) -> member.in(source.getOneOf(Condition.values())));
         long millis = source.getVarint() - 1;
-        return new Members(byId, millis < 0 ? OptionalLong.empty() : OptionalLong.of(millis));
+        return new Members(byId, millis < 0 ? OptionalLong.empty() : OptionalLong.of(millis), PipelineOrder.KEY);
     }
 }

@@ -9,6 +9,7 @@ import io.quorate.core.identity.ShardId;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Table;
 import io.quorate.core.wire.ByteSink;
@@ -122,6 +123,7 @@ public record Metadata(
                 yield with(members.reborn(reborn.newcomer(), reborn.former(), rules));
             }
             case Change.RepairTimeSet set -> with(members.repairingAfter(set.millis()));
+            case Change.PipelineOrderSet set -> with(members.ordering(set.order()));
             case Change.HandedOver handed ->
                 with(leaderless.changed(
                         handed.partition(), seating -> seating.handedOver(handed.version(), handed.node())));
@@ -329,7 +331,10 @@ public record Metadata(
         int known = founders.level() >= FeatureLevel.TRANSACTIONS
                 ? Math.min(founders.level(), FeatureLevel.SHARDS)
                 : Math.min(founders.level(), FeatureLevel.LIBRARIES);
-        if (founders.level() >= FeatureLevel.ONE_REDIS) known = FeatureLevel.ONE_REDIS;
+        if (founders.level() >= FeatureLevel.ONE_REDIS) {
+            known = FeatureLevel.ONE_REDIS;
+            founders = founders.ordering(PipelineOrder.CONNECTION);
+        }
         int shardCount = known < FeatureLevel.SHARDS
                 ? 1
                 : formed.founders().stream()
@@ -588,6 +593,8 @@ public record Metadata(
         // Written only if needed. An older program, which would ignore the level, cannot belong to a cluster that has
         // one.
         if (level > FeatureLevel.FIRST) sink.putVarint(level);
+        if (level >= FeatureLevel.ONE_REDIS)
+            sink.putText(members.pipelineOrder().name());
         boolean hasTimes =
                 libraries.hasState() || users.isUsed() || !tables.times().equals(TableTimes.NONE);
         if (hasTimes || !leaderless.equals(LeaderlessPlacements.NONE)) leaderless.encode(sink, hasConditions);
@@ -614,6 +621,7 @@ public record Metadata(
             Tables tables = Tables.decode(source);
             Placements placements = Placements.decode(source, version >= WITH_SPANS);
             int level = source.remaining() > 0 ? Fields.smallNumber(source) : FeatureLevel.FIRST;
+            if (level >= FeatureLevel.ONE_REDIS) members = members.ordering(source.getOneOf(PipelineOrder.values()));
             LeaderlessPlacements leaderless = source.remaining() > 0
                     ? LeaderlessPlacements.decode(source, version >= WITH_CONDITIONS)
                     : LeaderlessPlacements.NONE;

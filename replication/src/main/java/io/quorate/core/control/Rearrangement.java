@@ -3,6 +3,7 @@ package io.quorate.core.control;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.PlacementClass;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,6 +50,9 @@ public sealed interface Rearrangement {
     /// Sets the silence after which a member is dead; 0 for never.
     record RepairAfter(long millis) implements Rearrangement {}
 
+    /// Sets the order of pipelines.
+    record OrderPipelines(PipelineOrder order) implements Rearrangement {}
+
     /// The judgement on a request.
     sealed interface Answer {
         /// Make this change.
@@ -76,6 +80,7 @@ public sealed interface Rearrangement {
                 case FinishUpgrade _ -> finishUpgrade(metadata, isAlive);
                 case Maintain(String node, boolean isOn) -> maintain(metadata, named(metadata, node), isOn);
                 case RepairAfter(long millis) -> repairAfter(metadata, millis);
+                case OrderPipelines(PipelineOrder order) -> orderPipelines(metadata, order);
                 case Remove(String node) -> remove(metadata, named(metadata, node), isAlive);
                 case GiveUp(String node, Optional<String> by) ->
                     giveUp(metadata, named(metadata, node), by.map(name -> named(metadata, name)), isAlive);
@@ -100,7 +105,7 @@ public sealed interface Rearrangement {
     }
 
     private static Answer maintain(Metadata metadata, Member member, boolean isOn) {
-        unlessRepairs(metadata);
+        unlessRaised(metadata, FeatureLevel.REPAIR);
         String name = member.description().name();
         String words = isOn
                 ? name + " is in maintenance: it hands its leads over, and keeps its replicas while it is down"
@@ -116,15 +121,21 @@ public sealed interface Rearrangement {
     }
 
     private static Answer repairAfter(Metadata metadata, long millis) {
-        unlessRepairs(metadata);
+        unlessRaised(metadata, FeatureLevel.REPAIR);
         return metadata.members().repairAfterMillis().equals(OptionalLong.of(millis))
                 ? new Answer.Begun("OK")
                 : new Answer.Make(new Change.RepairTimeSet(millis), "OK");
     }
 
-    private static void unlessRepairs(Metadata metadata) {
+    private static Answer orderPipelines(Metadata metadata, PipelineOrder order) {
+        if (metadata.members().pipelineOrder() == order) return new Answer.Begun("OK");
+        unlessRaised(metadata, FeatureLevel.ONE_REDIS);
+        return new Answer.Make(new Change.PipelineOrderSet(order), "OK");
+    }
+
+    private static void unlessRaised(Metadata metadata, int level) {
         RefusedException.unless(
-                metadata.level() >= FeatureLevel.REPAIR,
+                metadata.level() >= level,
                 "nothing was done: upgrade all nodes, and run `quorate upgrade finish` first");
     }
 

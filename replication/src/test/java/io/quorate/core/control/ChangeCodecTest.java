@@ -12,6 +12,7 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.table.Division;
+import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.TableOptions;
@@ -92,6 +93,7 @@ class ChangeCodecTest {
                 new Change.Substituted(node(1), node(4)),
                 new Change.Reborn(newcomer(4), node(1)),
                 new Change.RepairTimeSet(600_000),
+                new Change.PipelineOrderSet(PipelineOrder.KEY),
                 new Change.HandedOver(new PartitionId(PartitionId.LEADERLESS_MIN, 1), 7, node(1)),
                 new Change.ShardsRaised(4),
                 new Change.Raised(3));

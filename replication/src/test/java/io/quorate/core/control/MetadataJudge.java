@@ -46,7 +46,7 @@ final class MetadataJudge {
         if (after.level() < before.level()) broken("the cluster forgot its level");
         if (after.members().level() < after.level()) broken("a node cannot read what the cluster decides");
         switch (change) {
-            case Change.OfRepair _ -> {}
+            case Change.OfRepair _, Change.PipelineOrderSet _ -> {}
             case Change.Formed formed -> {
                 formed.founders().forEach(founder -> started(founder.process()));
                 for (int i = 0; i < formed.partitionCount(); i++) {

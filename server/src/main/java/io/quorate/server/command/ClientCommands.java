@@ -123,9 +123,9 @@ final class ClientCommands {
                                 "capa",
                                 -3,
                                 "8.0.0",
-                                "Takes a client's capabilities, as in Valkey. None changes a reply: the plain port never redirects.")
+                                "Takes a client's capabilities, as in Valkey. Only key-order has an effect: the connection gets pipeline-order=key.")
                         .syntax("capability [capability ...]")
-                        .does(_ -> Reply.OK))
+                        .does(ClientCommands::capabilities))
                 .subcommand(tracking.tracking())
                 .subcommand(tracking.caching())
                 .subcommand(tracking.information())
@@ -223,6 +223,14 @@ final class ClientCommands {
         // Redis leaves elements out of the reply to EXEC, which then has fewer than it announces.
         if (!execution.isAlone()) throw new Refusal("ERR CLIENT REPLY is not allowed inside a transaction");
         return mark;
+    }
+
+    private static Reply capabilities(Execution execution) {
+        for (int i = 2; i < execution.count(); i++)
+            if (execution.says(i, "KEY-ORDER"))
+                execution.effect(
+                        () -> ClientConnection.of(execution.caller()).state().orderByKey());
+        return Reply.OK;
     }
 
     private static Reply noTouch(Execution execution) {

@@ -17,6 +17,7 @@ import io.quorate.core.command.Secrets;
 import io.quorate.core.command.table.TableCommands;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.node.admin.MemberRequests;
+import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
@@ -98,7 +99,8 @@ final class ConfigCommands {
                 new MaxMemory(host).into(host.configuration()),
                 host.clients().exchange().events());
         return host.membership()
-                .map(cluster -> own.with(Keys.REPAIR_AFTER, cluster.repairAfter()))
+                .map(cluster -> own.with(Keys.REPAIR_AFTER, cluster.repairAfter())
+                        .with(Keys.PIPELINE_ORDER, host.tables().setting().pipelineOrder()))
                 .orElse(own);
     }
 
@@ -151,9 +153,20 @@ final class ConfigCommands {
         Membership cluster = host.membership().orElse(null);
         if (cluster != null && values.containsKey(Keys.REPAIR_AFTER.name())) {
             Duration silence = result.get(Keys.REPAIR_AFTER);
-            if (values.size() == 1 && execution.isAlone()) return setRepairTime(execution, cluster, silence);
+            if (values.size() == 1 && execution.isAlone())
+                return rearrange(execution, cluster, new Rearrangement.RepairAfter(silence.toMillis()), () -> {});
             if (!silence.equals(cluster.repairAfter()))
                 throw failed(Keys.REPAIR_AFTER.name(), "changes the whole cluster, and so must be set alone");
+        }
+        if (cluster != null && values.containsKey(Keys.PIPELINE_ORDER.name())) {
+            PipelineOrder order = result.get(Keys.PIPELINE_ORDER);
+            if (values.size() == 1 && execution.isAlone())
+                return rearrange(execution, cluster, new Rearrangement.OrderPipelines(order), () -> {
+                    host.configure(before, result);
+                    host.changedKeys().add(Keys.PIPELINE_ORDER);
+                });
+            if (order != host.tables().setting().pipelineOrder())
+                throw failed(Keys.PIPELINE_ORDER.name(), "changes the whole cluster, and so must be set alone");
         }
         Predicate<Key<?>> isNamed = key -> values.containsKey(key.name());
         var memory = new MaxMemory(host);
@@ -202,12 +215,14 @@ final class ConfigCommands {
         return reply;
     }
 
-    private static Reply setRepairTime(Execution execution, Membership cluster, Duration silence) {
+    /// @param done runs if the cluster has made the change
+    private static Reply rearrange(Execution execution, Membership cluster, Rearrangement wish, Runnable done) {
         var reply = new Reply.Later();
-        execution.effect(() -> cluster.rearrange(
-                new Rearrangement.RepairAfter(silence.toMillis()),
-                outcome -> reply.complete(() ->
-                        outcome instanceof MemberRequests.Outcome.Begun ? Reply.OK : MemberCommands.replyTo(outcome))));
+        execution.effect(() -> cluster.rearrange(wish, outcome -> {
+            boolean isDone = outcome instanceof MemberRequests.Outcome.Begun;
+            if (isDone) done.run();
+            reply.complete(() -> isDone ? Reply.OK : MemberCommands.replyTo(outcome));
+        }));
         return reply;
     }
 

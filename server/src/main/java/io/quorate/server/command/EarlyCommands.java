@@ -132,7 +132,11 @@ public final class EarlyCommands implements EarlyClient.Service {
             case "INFO", "LIST" -> new Reply.Verbatim("txt", "id=" + client.id() + " resp=" + client.protocol() + "\n");
             case "SETNAME", "NO-EVICT", "NO-TOUCH" -> note(client, request, 3);
             case "SETINFO" -> note(client, request, 4);
-            case "CAPA" -> Reply.OK;
+            case "CAPA" -> {
+                for (int i = 2; i < request.length; i++)
+                    if (word(request, i).equals("KEY-ORDER")) client.set("CAPA", "");
+                yield Reply.OK;
+            }
             case "" -> Reply.error(Errors.wrongArity("client"));
             default -> loading();
         };

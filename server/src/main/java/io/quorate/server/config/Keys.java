@@ -7,6 +7,7 @@ import io.quorate.core.store.RowKey;
 import io.quorate.core.table.Capacity;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.Eviction;
+import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.Regions;
 import io.quorate.server.config.Kind.Bytes;
 import io.quorate.server.config.Kind.Choice;
@@ -99,6 +100,12 @@ public final class Keys {
             Silence after which a node is dead, and its replicas are [rebuilt](../operate/repair.md). Give all nodes the \
             same value. `CONFIG SET` changes it for the whole cluster, and overrides the nodes' settings from then on.\
             """);
+    public static final Key<PipelineOrder> PIPELINE_ORDER =
+            live("pipeline-order", new Choice<>(PipelineOrder.class), PipelineOrder.CONNECTION, """
+                The requests of a connection that [take effect in order](../guides/transactions.md#pipelines), in the whole \
+                cluster: all, or only those to one key, which is faster over partitions. An upgraded cluster has `key`. A \
+                node that is given a value sets it at each start. A single node always keeps the order of all.\
+                """);
     public static final Key<Long> SCRUB_RATE = live("scrub-rate", new Bytes(0, GIB), 2 * MIB, """
         Bytes a second that the [scrub](../operate/repair.md#damaged-files) reads, to find damaged files. 0: no scrub.\
         """);

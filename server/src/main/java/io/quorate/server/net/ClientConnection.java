@@ -79,6 +79,12 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /// True if the client has closed its sending side.
     private boolean isInputOver;
     private long inputOverSecond;
+
+    /// True if the node has closed the socket.
+    private boolean isDismissed;
+
+    /// True while the requests of a client that has gone are still carried out.
+    private boolean isFinishing;
     /// When the client last had little unread output, or no subscriptions.
     private long promptSecond;
 
@@ -125,6 +131,24 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     public void channelInactive(ChannelHandlerContext ctx) {
         takeInput();
         intake.stop();
+        // Redis carries out a pipeline as it reads it, so a client may send one and leave.
+        isFinishing = !isDismissed && connection.awaitsPartitions();
+        if (isFinishing) {
+            shard.leaves(connection);
+            intake.drop();
+            inputOverSecond = clients.second();
+        } else {
+            end();
+        }
+    }
+
+    /// Forgets a client that has gone, in a task of its own as after the close of a socket.
+    private void finish() {
+        isFinishing = false;
+        if (context != null) context.executor().execute(this::end);
+    }
+
+    private void end() {
         clients.subscriptions().forget(subscriber);
         clients.monitors().end(this);
         nearCache.leave();
@@ -227,6 +251,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     @Override
     public boolean touchesKeys() {
         return !state().isNotTouching();
+    }
+
+    @Override
+    public boolean isOrderedByKey() {
+        return state.isOrderedByKey();
     }
 
     @Override
@@ -339,6 +368,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /// Writes as many waiting replies as the socket takes, then continues to read if that is allowed.
     void flush() {
         isListedForFlush = false;
+        if (isFinishing && connection.busyCount() == 0) finish();
         ChannelHandlerContext ctx = context;
         if (ctx == null || !ctx.channel().isActive()) return;
         throttle.holds(connection.busyCount());
@@ -405,7 +435,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /// Closes the connection at once.
     public void close() {
         intake.stop();
+        isDismissed = true;
         shard.leaves(connection); // channelInactive comes in a later task
+        if (isFinishing) finish();
         if (context != null) context.close();
     }
 
@@ -585,8 +617,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     /// Seconds since the client closed its sending side, if it waits for replicas or data, which may take for ever;
-    /// else 0.
+    /// or since it has gone, if its requests go on. Else 0.
     long lingeringSeconds() {
+        if (isFinishing) return connection.busyCount() == 0 ? Long.MAX_VALUE : clients.second() - inputOverSecond;
         Command last = state.lastCommand;
         boolean isWaiting = isAbandoned() || last != null && last.name().startsWith("wait") && !isAnswered();
         return isInputOver && isWaiting && outlet.isIdle() ? clients.second() - inputOverSecond : 0;

@@ -33,6 +33,7 @@ public final class ClientState {
     private String libraryVersion = "";
     private boolean isKeptFromEviction;
     private boolean isNotTouching;
+    private boolean isOrderedByKey;
     private boolean isTls;
     private boolean hasAskedForMasters;
 
@@ -145,6 +146,15 @@ public final class ClientState {
         isNotTouching = value;
     }
 
+    /// True if the client has sent `CLIENT CAPA key-order`.
+    boolean isOrderedByKey() {
+        return isOrderedByKey;
+    }
+
+    public void orderByKey() {
+        isOrderedByKey = true;
+    }
+
     /// Notes whether the client waits for its change of users. Meanwhile the removal of its user only logs it out.
     public void changesUsers(boolean value) {
         isChangingUsers = value;
@@ -156,5 +166,6 @@ public final class ClientState {
         protocol = ReplyEncoder.FIRST_PROTOCOL;
         isKeptFromEviction = false;
         isNotTouching = false;
+        isOrderedByKey = false;
     }
 }

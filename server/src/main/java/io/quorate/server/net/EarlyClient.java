@@ -37,11 +37,18 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
 
     /// The setters of what a client may say about itself.
     private static final Map<String, BiConsumer<ClientState, String>> ATTRIBUTES = Map.of(
-            "SETNAME", ClientState::name,
-            "LIB-NAME", ClientState::libraryName,
-            "LIB-VER", ClientState::libraryVersion,
-            "NO-EVICT", (state, value) -> state.keepFromEviction(value.equalsIgnoreCase("on")),
-            "NO-TOUCH", (state, value) -> state.touchNothing(value.equalsIgnoreCase("on")));
+            "SETNAME",
+            ClientState::name,
+            "LIB-NAME",
+            ClientState::libraryName,
+            "LIB-VER",
+            ClientState::libraryVersion,
+            "NO-EVICT",
+            (state, value) -> state.keepFromEviction(value.equalsIgnoreCase("on")),
+            "CAPA",
+            (state, _) -> state.orderByKey(),
+            "NO-TOUCH",
+            (state, value) -> state.touchNothing(value.equalsIgnoreCase("on")));
 
     /// Answers requests that need no data, and refuses all others.
     public interface Service {

@@ -23,6 +23,7 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.Partitioning;
+import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.Spread;
@@ -94,7 +95,7 @@ record Described(List<String> regions, List<String> zones, List<Table> tables, d
                 1,
                 1,
                 Partitioning.DEFAULT,
-                new Members(byId, OptionalLong.empty()),
+                new Members(byId, OptionalLong.empty(), PipelineOrder.CONNECTION),
                 new Tables(0, entries),
                 new Placements(led.size(), led),
                 new LeaderlessPlacements(PartitionId.LEADERLESS_MIN - 1 + leaderless.size(), leaderless),

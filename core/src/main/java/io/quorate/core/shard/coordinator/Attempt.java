@@ -84,6 +84,7 @@ final class Attempt {
     private BiConsumer<Part, TxnMessage.Shown> onShown = (_, _) -> {};
     private Runnable onRoundEnd = () -> {};
     private boolean isCommitted;
+    private boolean isShared;
 
     /// The partition that has to be the home if it is written; negative if any may be.
     private int requiredHome = -1;
@@ -107,6 +108,11 @@ final class Attempt {
 
     Hold.Kind kind() {
         return kind;
+    }
+
+    /// Tells the leaders that several requests share the transaction.
+    void share() {
+        isShared = true;
     }
 
     Collection<Part> parts() {
@@ -160,7 +166,14 @@ final class Attempt {
                     part,
                     weight,
                     new TxnMessage.Read(
-                            header(part), part.grant, kind, queues || waitsAnywhere, patienceMillis, bytesMax, needs));
+                            header(part),
+                            part.grant,
+                            kind,
+                            queues || waitsAnywhere,
+                            patienceMillis,
+                            bytesMax,
+                            needs,
+                            isShared));
             if (queues) return;
         }
     }

@@ -17,6 +17,7 @@ import io.quorate.core.shard.request.Invocation;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.RowSource;
 import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.shard.request.Sharing;
 import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.shard.request.WaitReason;
 import io.quorate.core.shard.session.CausalRequests;
@@ -201,6 +202,7 @@ final class SpanningRequest implements RowSource {
         var its = new RemoteRows(
                 shard.partitions(), owner.longScript(), begun.id(), request.target(), owner.attempts().bytesMax);
         if (isLarge) owner.attempts().expectLarge(begun.id());
+        if (request.sharing() != null) begun.share();
         attempt = begun;
         rows = its;
         read(wanted -> {
@@ -437,12 +439,13 @@ final class SpanningRequest implements RowSource {
                 shard.scheduler().wake(request, null);
             };
             Runnable commit = () -> now.commit(shares, its.terms().demand(), () -> {
-                owner.counts()
-                        .committed(
-                                its.terms(),
-                                known.keySet(),
-                                !shares.isEmpty(),
-                                shard.env().monotonicNanos() - beganNanos);
+                if (request.sharing() == null)
+                    owner.counts()
+                            .committed(
+                                    its.terms(),
+                                    known.keySet(),
+                                    !shares.isEmpty(),
+                                    shard.env().monotonicNanos() - beganNanos);
                 parts = now.parts();
                 dropBuild();
                 ending = answer;
@@ -472,9 +475,15 @@ final class SpanningRequest implements RowSource {
         long now = shard.env().monotonicNanos();
         if (untilNanos == 0)
             untilNanos = now + TxnLimits.PATIENCE_NANOS - Math.min(failure.waitedNanos(), TxnLimits.PATIENCE_NANOS);
-        if (failure.mayPass() && now - untilNanos < 0) retryAfter(failure);
+        if (isRepeated(failure) && now - untilNanos < 0) retryAfter(failure);
         else ending = () -> owner.giveUp(this, failure);
         goOn();
+    }
+
+    /// Requests that share a transaction rather run singly: only those for one partition wait for it then.
+    private boolean isRepeated(Failure failure) {
+        Sharing sharing = request.sharing();
+        return sharing == null ? failure.mayPass() : sharing.queues() && failure.why() == Why.CONFLICT;
     }
 
     private void retryAfter(Failure failure) {

@@ -185,7 +185,7 @@ public final class SpanningRequests implements Holder {
             return blocking.awaitData(request);
         }
         if (failure.why() == Why.TOO_LARGE) return tooLarge(request, failure.error());
-        counts.givenUp(failure);
+        if (request.sharing() == null || failure.why() == Why.UNKNOWN) counts.givenUp(failure);
         return new Verdict.Refuse(
                 failure.why() == Why.SESSION_LOST
                         ? CausalRequests.lost(request, failure.partition())

@@ -4,14 +4,15 @@ import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
-import io.quorate.core.table.CrossingFigures;
 import io.quorate.core.table.TableFigures;
 import io.quorate.core.txn.TxnMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /// Counts the transactions over several partitions that this node has coordinated, since its start.
 public final class TransactionCounts {
@@ -20,7 +21,7 @@ public final class TransactionCounts {
     private static final int PREFIX_BYTES_MAX = 64;
 
     private final Partitions partitions;
-    private final Map<String, CrossingFigures> byTable = new TreeMap<>();
+    private final Map<String, TableFigures> byTable = new TreeMap<>();
     private long tablesIndex;
     private long writeCount;
     private long readCount;
@@ -40,7 +41,20 @@ public final class TransactionCounts {
         forgetDropped();
         String prefix = commonPrefix(rows);
         for (String table : terms.tables().split(",", -1))
-            byTable.computeIfAbsent(table, _ -> new CrossingFigures()).record(nanos, prefix);
+            byTable.computeIfAbsent(table, _ -> new TableFigures()).crossing().record(nanos, prefix);
+    }
+
+    /// Counts a request that has shared a transaction as if it had run alone.
+    ///
+    /// @param rows the heads of its keys; asked for only if they lie in several partitions
+    public void shared(Target target, Supplier<List<RowKey>> rows, long nanos) {
+        if (target.spans()) {
+            committed(target, rows.get(), target.mayWrite(), nanos);
+        } else if (target.tables().indexOf(',') < 0) {
+            forgetDropped();
+            TableFigures its = byTable.computeIfAbsent(target.tables(), _ -> new TableFigures());
+            (target.mayWrite() ? its.writes() : its.reads()).record(nanos);
+        }
     }
 
     /// New tables may get the names of dropped ones.
@@ -71,8 +85,8 @@ public final class TransactionCounts {
     /// Adds the figures of a table.
     public void addTo(String table, TableFigures into) {
         forgetDropped();
-        CrossingFigures its = byTable.get(table);
-        if (its != null) into.crossing().add(its);
+        TableFigures its = byTable.get(table);
+        if (its != null) into.add(its);
     }
 
     void retried(Failure failure) {

@@ -46,7 +46,6 @@ import org.jspecify.annotations.Nullable;
 /// does, either.
 public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
     private static final Tag<ForwardingState> STATE = new Tag<>();
-    private static final Tag<Runnable> WHEN_SPANNING = new Tag<>();
     private static final Reply NO_LEADER = Reply.error("TRYAGAIN no leader has answered yet: nothing was done");
     public static final Reply NOT_YET =
             Reply.error("TRYAGAIN nobody has carried out a request before this one: nothing was done");
@@ -135,8 +134,7 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
             stateOf(connection).spansIndex = index;
             return CONTINUE;
         }
-        Runnable resume = shard.scheduler().pause(request);
-        connection.whenAnswered(() -> shard.env().schedule(0, resume));
+        shard.scheduler().awaitEarlier(request);
         return TAKEN;
     }
 
@@ -333,17 +331,6 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
         return new Verdict.Answer(held);
     }
 
-    /// Sets what to do if a request turns out to be a transaction over several partitions, here or at its leader.
-    public static void whenSpanning(Request request, Runnable task) {
-        request.state(WHEN_SPANNING, () -> task);
-    }
-
-    /// Learns that a request is a transaction over several partitions.
-    public static void spans(Request request) {
-        Runnable task = request.find(WHEN_SPANNING);
-        if (task != null) task.run();
-    }
-
     /// The words for another node: with the prefixes, and the database, level and session of the connection.
     public byte[][] wordsOf(Request request) {
         int partition = request.target().number();
@@ -383,7 +370,6 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
         if (receipt != null) held.got(receipt, Receipts.isWanted(request));
         state.wrote(target.number(), receipt, target.demand().isSynced(), target.mayWrite());
         if (receipt != null && !receipt.parts().isEmpty()) {
-            spans(request);
             receipt.parts()
                     .forEach((partition, part) ->
                             state.saw(partition, part, !part.acknowledgedBy().isEmpty(), target.mayWrite()));

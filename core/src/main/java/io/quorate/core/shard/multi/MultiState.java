@@ -10,6 +10,7 @@ import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Invocation;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.RequestOptions;
+import io.quorate.core.shard.request.Sharing;
 import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
@@ -96,8 +97,10 @@ public final class MultiState {
                 Reply.error("ERR transaction is larger than " + CommandQueue.BYTES_MAX + " bytes, use smaller ones"));
     }
 
-    /// The commands of a request: those that its `EXEC` runs, or else its own.
+    /// The commands of a request: those that its `EXEC` runs, those that share it, or else its own.
     public static List<Invocation> partsOf(Request request) {
+        Sharing sharing = request.sharing();
+        if (sharing != null) return sharing.parts();
         return request.isExec() ? of(request.connection()).queued() : List.of(request.invocation());
     }
 
@@ -110,7 +113,8 @@ public final class MultiState {
 
     /// True if a request could write.
     public static boolean mayWrite(Request request) {
-        if (!request.isExec()) return request.command().mayWrite();
+        if (!request.isExec() && request.sharing() == null)
+            return request.command().mayWrite();
         return partsOf(request).stream().anyMatch(part -> part.command().mayWrite());
     }
 

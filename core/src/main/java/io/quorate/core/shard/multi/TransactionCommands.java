@@ -114,9 +114,14 @@ public record TransactionCommands(
             throw new Refusal("EXECABORT Transaction discarded because of previous errors.");
         }
         if (isWatchBroken(MultiState.of(connection), execution)) return Reply.NULL_ARRAY;
-        execution.transaction().require(keysOf(queue, true));
-        execution.transaction().requirePrefixes(keysOf(queue, false));
-        return whenComplete(Gathering.runAll(execution.transaction(), queue.entries(), entry -> run(entry, execution)));
+        return runAll(queue.entries(), execution);
+    }
+
+    /// Runs commands as the parts of one run, and answers the array of their replies.
+    public Reply runAll(List<Invocation> entries, Execution execution) {
+        execution.transaction().require(keysOf(entries, true));
+        execution.transaction().requirePrefixes(keysOf(entries, false));
+        return whenComplete(Gathering.runAll(execution.transaction(), entries, entry -> run(entry, execution)));
     }
 
     /// The replies of a transaction's commands as one, which comes later if one of them does.
@@ -177,9 +182,9 @@ public record TransactionCommands(
     }
 
     /// The keys of the commands that read values, or of the others.
-    private static List<Key> keysOf(CommandQueue queue, boolean readsValues) {
+    private static List<Key> keysOf(List<Invocation> entries, boolean readsValues) {
         List<Key> keys = new ArrayList<>();
-        for (Invocation entry : queue.entries()) {
+        for (Invocation entry : entries) {
             if (entry.command().readsValues() == readsValues) keys.addAll(entry.keys());
         }
         return keys;

@@ -36,6 +36,10 @@ final class Interests {
         }
     }
 
+    boolean has(RowKey row) {
+        return byRow.containsKey(row);
+    }
+
     void wrote(WriteSet writeSet) {
         if (byRow.isEmpty()) return;
         for (WriteSet.Change change : writeSet.changes()) {

@@ -6,6 +6,7 @@ import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.shard.partition.Partition;
 import io.quorate.core.shard.partition.PartitionLog;
 import io.quorate.core.shard.partition.PartitionLog.Acknowledged;
+import io.quorate.core.shard.partition.Traffic;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.Key;
@@ -170,10 +171,17 @@ final class Participant {
                 BuildSteps.handOver(leader, branch, read.needs().watches());
                 check(held, read.needs().session(), read.kind() == Hold.Kind.WRITE);
                 show(read, branch, partition.beginHolding(fetched));
+                if (read.isShared() && isFirst) count(held);
                 if (read.kind() == Hold.Kind.PAUSE && !leader.holds(Rule.CUT_PAUSES_ALL))
                     leader.locks().unlock(branch.hold, () -> {});
             }
         }
+    }
+
+    /// Counts each key of a shared transaction as a request, so that a busy partition splits.
+    private void count(List<RowKey> heads) {
+        Traffic traffic = partition.traffic();
+        for (RowKey head : heads) if (traffic.count()) traffic.sample(Key.bytesOfHead(head.bytes()));
     }
 
     /// Spares the other partitions a pause that would end in vain.

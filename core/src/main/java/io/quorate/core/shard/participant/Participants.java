@@ -2,6 +2,7 @@ package io.quorate.core.shard.participant;
 
 import io.quorate.core.command.Caller;
 import io.quorate.core.command.Refusal;
+import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.hold.Hold;
@@ -55,6 +56,7 @@ public final class Participants implements PartitionObserver {
     ///
     /// @param forms prepares the data folder for a form of rows; false if it cannot
     /// @param serveKeys runs the blocked requests whose keys have got data
+    /// @param isAwaited true for a row in which a request of this shard waits for data
     public record Surroundings(
             ShardEnv env,
             Rules rules,
@@ -64,7 +66,8 @@ public final class Participants implements PartitionObserver {
             Reservations reservations,
             CommitWait commitWait,
             Predicate<RowForm> forms,
-            Runnable serveKeys) {}
+            Runnable serveKeys,
+            Predicate<RowKey> isAwaited) {}
 
     private record GrantOf(int partition, Grant grant) {}
 
@@ -195,9 +198,18 @@ public final class Participants implements PartitionObserver {
                 new Fetches.Reader(),
                 fetched -> {
                     requireReady(participant, needsLog);
+                    if (message instanceof TxnMessage.Read read && read.isShared()) refuseIfAwaited(read);
                     participant.handle(message, fetched, () -> handle(participant, message));
                 },
                 (why, error) -> refuse(participant, message, why, error));
+    }
+
+    /// Refuses a shared transaction if a client waits for data in one of its keys. That client has to be served between
+    /// two of the requests.
+    private void refuseIfAwaited(TxnMessage.Read read) {
+        if (read.kind() != Hold.Kind.WRITE || !shard.rules().hold(Rule.SHARING_SPARES_WAITERS)) return;
+        for (RowKey row : read.needs().held())
+            if (interests.has(row) || shard.isAwaited().test(row)) throw Refusing.later("a client waits for a key");
     }
 
     /// Runs a step, and again whenever it has waited for rows or for room.

@@ -7,6 +7,7 @@ import io.quorate.core.feature.Feature;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.shard.slots.TableSite;
+import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.Table;
 import java.util.List;
 import java.util.Optional;
@@ -88,6 +89,11 @@ public interface Partitions {
     /// See [SlotMap#hasLevel]. A single node has every level.
     default boolean hasLevel(int level) {
         return true;
+    }
+
+    /// The cluster's setting `pipeline-order`. A single node always keeps the order of a connection.
+    default PipelineOrder pipelineOrder() {
+        return PipelineOrder.CONNECTION;
     }
 
     /// True if one partition has all keys of all tables.

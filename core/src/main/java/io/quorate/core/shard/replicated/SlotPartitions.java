@@ -26,6 +26,7 @@ import io.quorate.core.table.Ack;
 import io.quorate.core.table.Demand;
 import io.quorate.core.table.Durability;
 import io.quorate.core.table.LeaderProof;
+import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.ReadLevel;
 import io.quorate.core.table.Table;
 import io.quorate.core.time.HybridTime;
@@ -154,6 +155,11 @@ final class SlotPartitions implements Partitions {
     @Override
     public boolean hasLevel(int level) {
         return map.hasLevel(level);
+    }
+
+    @Override
+    public PipelineOrder pipelineOrder() {
+        return map.pipelineOrder();
     }
 
     @Override

@@ -67,6 +67,11 @@ public interface Client {
         return true;
     }
 
+    /// True if the client has asked for the order `key`, whatever `pipeline-order` is.
+    default boolean isOrderedByKey() {
+        return false;
+    }
+
     /// The client's own reason to refuse a command; null if it may run.
     default @Nullable Reply refusal(Command command) {
         return null;

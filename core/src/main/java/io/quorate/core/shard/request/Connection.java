@@ -202,6 +202,11 @@ public final class Connection implements Caller {
         return waitsFor == WaitReason.DATA;
     }
 
+    /// True if a request waits only because its connection uses several partitions.
+    public boolean awaitsPartitions() {
+        return waitsFor == WaitReason.ORDER || waitsFor == WaitReason.TRANSACTION;
+    }
+
     /// True if a request waits or has not begun: the next one may then run with other settings than the present ones.
     public boolean isBehind() {
         return waitsFor != null || !incoming.isEmpty();

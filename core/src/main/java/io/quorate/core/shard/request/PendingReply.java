@@ -145,7 +145,8 @@ public final class PendingReply extends HeldReply {
         return isNotDone;
     }
 
-    boolean isReleased() {
+    /// False while the reply waits for a log, or for another node.
+    public boolean isReleased() {
         return isReleased;
     }
 

@@ -35,6 +35,7 @@ public final class Request {
     private @Nullable Ticket ticket;
     private @Nullable Target target;
     private @Nullable Run run;
+    private @Nullable Sharing sharing;
     private @Nullable List<Holder> holders;
     private Attachments attachments = Attachments.NONE;
     private long shownOffset = PartitionLog.NEWEST;
@@ -62,6 +63,11 @@ public final class Request {
         this.options = options;
         isExec = isExec(command);
         mayBeDone = ticket != null && ticket.isAgain();
+    }
+
+    /// The same request as it was parsed, without the state of later stages.
+    public Request anew() {
+        return new Request(connection, command, arguments, options, ticket, address);
     }
 
     /// True for `EXEC`, which stands for the commands that its connection has queued.
@@ -138,7 +144,21 @@ public final class Request {
         scripts = sources;
     }
 
+    /// The requests for which this one stands; null if a client has sent it.
+    public @Nullable Sharing sharing() {
+        return sharing;
+    }
+
+    public void standFor(Sharing requests) {
+        sharing = requests;
+    }
+
     // ---- Routed ----
+
+    /// False for a request that is split over partitions.
+    public boolean hasTarget() {
+        return target != null;
+    }
 
     /// The target that was found last. A request that is split over partitions has none.
     public Target target() {

@@ -92,6 +92,17 @@ public final class Scheduler {
         }
     }
 
+    /// Has a request that has done nothing begin again, before all others of its connection.
+    public void putBack(Connection connection, Connection.Incoming request) {
+        if (!connection.isClosed()) connection.incoming.addFirst(request);
+    }
+
+    /// Removes the next requests of a connection, which another request has carried out.
+    public void skip(Connection connection, int count) {
+        for (int i = 0; i < count; i++) connection.incoming.poll();
+        connection.dequeuedCount += count;
+    }
+
     // ---- Waits ----
 
     /// Has a routed request wait.
@@ -125,12 +136,24 @@ public final class Scheduler {
         });
     }
 
+    /// Holds back a request that has not begun, and those behind it, until all earlier ones are answered. The request
+    /// is
+    /// then admitted anew. Its connection must have a held reply.
+    public void awaitEarlier(Request request) {
+        Runnable resume = pause(request.anew(), WaitReason.ORDER);
+        request.connection().whenAnswered(() -> env.schedule(0, resume));
+    }
+
     /// Holds back a request that is not routed yet, and those behind it.
     ///
     /// @return ends the pause: the request is admitted anew
     public Runnable pause(Request request) {
+        return pause(request, WaitReason.REPLY);
+    }
+
+    private Runnable pause(Request request, WaitReason reason) {
         var over = new Reply.Later();
-        awaitReply(request.connection(), WaitReason.REPLY, over, () -> {
+        awaitReply(request.connection(), reason, over, () -> {
             if (!request.connection().isClosed())
                 errors.passOn(() -> stages.get().dispatch(request));
         });

@@ -30,6 +30,8 @@ public enum WaitReason {
     TURN(true),
     /// A reply that the command completes later, or the end of a pause before routing.
     REPLY(true),
+    /// The replies to the earlier requests of the connection.
+    ORDER(true),
     /// The replies of several partitions, each to its part of the request.
     PARTS(true),
     /// A step of a transaction over several partitions.

@@ -100,8 +100,7 @@ public record CausalRequests(ShardContext shard) {
     public Verdict awaitEarlier(Request request) {
         Connection connection = request.connection();
         if (connection.heldCount() == 0 || !shard.rules().hold(Rule.SESSION_AWAITS_EARLIER)) return CONTINUE;
-        Runnable resume = shard.scheduler().pause(request);
-        connection.whenAnswered(() -> shard.env().schedule(0, resume));
+        shard.scheduler().awaitEarlier(request);
         return TAKEN;
     }
 

@@ -10,6 +10,7 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;
+import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.Table;
 import java.util.List;
 import java.util.Optional;
@@ -184,6 +185,11 @@ public interface SlotMap {
     /// True if the cluster is raised to a [FeatureLevel]. Does not ask for that level.
     default boolean hasLevel(int level) {
         return true;
+    }
+
+    /// The cluster's setting `pipeline-order`.
+    default PipelineOrder pipelineOrder() {
+        return PipelineOrder.CONNECTION;
     }
 
     /// True if a key's table is not `default`, and the cluster is raised to [FeatureLevel#ARRIVALS]. Does not ask for

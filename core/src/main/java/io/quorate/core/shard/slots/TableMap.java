@@ -21,6 +21,7 @@ import io.quorate.core.identity.ShardId;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.partition.Partitioning;
+import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableName;
@@ -109,6 +110,11 @@ public final class TableMap implements SlotMap {
     @Override
     public boolean hasLevel(int level) {
         return newest.get().level() >= level;
+    }
+
+    @Override
+    public PipelineOrder pipelineOrder() {
+        return newest.get().members().pipelineOrder();
     }
 
     @Override

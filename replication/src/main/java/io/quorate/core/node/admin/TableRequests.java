@@ -189,7 +189,8 @@ public final class TableRequests implements TableCatalog {
     @Override
     public TableSetting setting() {
         return Ring.settingOf(
-                metadata.get().members().takingPart(), metadata.get().level() >= FeatureLevel.TRANSACTIONS);
+                        metadata.get().members().takingPart(), metadata.get().level() >= FeatureLevel.TRANSACTIONS)
+                .with(metadata.get().members().pipelineOrder());
     }
 
     @Override

@@ -1,0 +1,197 @@
+package io.quorate.sim.cluster.all;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.core.control.Rearrangement;
+import io.quorate.core.node.metadata.NodeConfig;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.table.PipelineOrder;
+import io.quorate.sim.cluster.harness.Draws;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// Stories of pipelines over several partitions.
+class OrderStoryTest {
+    private static final int KEYS = 12;
+    private static final long LOOK_NANOS = 20_000;
+    private static final String MGET = "MGET " + String.join(" ", each(KEYS, i -> "k" + i));
+
+    private static Story story(Rules rules, PipelineOrder order) {
+        var story = new Story(
+                rules,
+                run -> {
+                    run.useShards(2, 2);
+                    return Draws.founding(run.chance(), 3, 8);
+                },
+                NodeConfig.DEFAULT);
+        story.request(new Rearrangement.OrderPipelines(order));
+        story.awaitRest();
+        return story;
+    }
+
+    private static String[] each(int count, IntFunction<String> line) {
+        return IntStream.range(0, count).mapToObj(line).toArray(String[]::new);
+    }
+
+    /// The replies to a pipeline.
+    private static List<String> askAll(StoryClient client, String... lines) {
+        client.replies.clear();
+        client.ask(lines);
+        return List.copyOf(client.replies);
+    }
+
+    private static void needs(Rule rule, Consumer<Rules> story) {
+        story.accept(Rules.ALL);
+        assertThatThrownBy(() -> story.accept(Rules.without(rule))).isInstanceOf(AssertionError.class);
+    }
+
+    @Test
+    void nobodySeesALaterWriteWithoutAnEarlierOne() {
+        needs(Rule.CONNECTION_KEEPS_ORDER, rules -> countInOrder(story(rules, PipelineOrder.CONNECTION)));
+    }
+
+    @Test
+    void withTheOrderKeyWritesOvertakeEachOther() {
+        assertThatThrownBy(() -> countInOrder(story(Rules.ALL, PipelineOrder.KEY)))
+                .hasMessageContaining("not sorted");
+    }
+
+    /// Short pipelines wait, and long ones share transactions.
+    private static void countInOrder(Story story) {
+        List<StoryClient> clients = StoryClient.atEachShard(story);
+        for (int round = 0; round < 30; round++) {
+            StoryClient writer = clients.get(round % clients.size());
+            writer.replies.clear();
+            int count = 2 + round % (KEYS - 1);
+            for (String line : each(count, i -> "INCR k" + i)) writer.send(line);
+            while (writer.replies.size() < count) {
+                String seen =
+                        clients.get((round + 1 + round / 7) % clients.size()).ask(MGET);
+                assertThat(numbers(seen)).isSortedAccordingTo(Comparator.reverseOrder());
+            }
+        }
+    }
+
+    private static List<Integer> numbers(String array) {
+        return Arrays.stream(array.split(",", -1))
+                .map(value -> Integer.parseInt("0" + value.replaceAll("\\D", "")))
+                .toList();
+    }
+
+    @Test
+    void aScriptWithAnUndeclaredKeyKeepsItsPlaceHoweverOftenItHasStayedHome() {
+        needs(Rule.SCRIPT_KEEPS_ORDER, rules -> {
+            for (StoryClient client : StoryClient.atEachShard(story(rules, PipelineOrder.KEY))) {
+                client.ask(each(20, _ -> "EVAL SET~A1~script 1 home home"));
+                for (int i = 0; i < KEYS; i++) {
+                    String key = "k" + i;
+                    client.ask("EVAL SET~A1~script 1 home " + key, "SET " + key + " later");
+                    assertThat(client.ask("GET " + key)).contains("later");
+                }
+            }
+        });
+    }
+
+    @Test
+    void aLongPipelineTakesFewCommits() {
+        Story story = story(Rules.ALL, PipelineOrder.CONNECTION);
+        StoryClient client = StoryClient.atEachShard(story).getFirst();
+        String[] writes = each(500, i -> "SET k" + i + " " + i);
+        long began = story.run.nowNanos();
+        for (String write : writes) client.ask(write);
+        long singly = story.run.nowNanos() - began;
+
+        began = story.run.nowNanos();
+        assertThat(askAll(client, writes)).hasSize(500).containsOnly("+OK");
+        assertThat(story.run.nowNanos() - began).isLessThan(singly / 10);
+    }
+
+    @Test
+    void sharedRequestsGetTheRepliesThatTheyGetSingly() {
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < 40; i++) {
+            String a = "{t" + i % 7 + "}%a" + i % 5;
+            String b = "%b" + i % 3;
+            lines.addAll(List.of("INCR " + a, "RPUSH " + b + " " + i, "LPOP " + a, "MGET " + a + " " + b));
+            lines.addAll(List.of("MULTI", "INCR " + a, "INCR " + b, "SADD %s " + i, "EXEC", "LLEN " + b));
+            if (i % 9 == 0) lines.addAll(List.of("SET " + a, "MULTI", "EXEC", "MULTI", "NOPE", "INCR " + a, "EXEC"));
+            if (i % 11 == 0) lines.addAll(List.of("SELECT " + i % 2, "MULTI", "INCR " + a, "DISCARD", "DEL " + a));
+        }
+        lines.add("SELECT 0");
+        for (PipelineOrder order : PipelineOrder.values()) {
+            StoryClient client =
+                    StoryClient.atEachShard(story(Rules.ALL, order)).getLast();
+            List<String> singly = lines.stream()
+                    .map(line -> client.ask(line.replace("%", "one")))
+                    .toList();
+            assertThat(askAll(client, each(lines.size(), i -> lines.get(i).replace("%", "all"))))
+                    .isEqualTo(singly);
+        }
+    }
+
+    @Test
+    void aRefusedRequestDoesNotFailItsNeighbours() {
+        Story story = story(Rules.ALL, PipelineOrder.CONNECTION);
+        story.ask("TABLE CREATE full max-bytes=1mib");
+        StoryClient client = StoryClient.atEachShard(story).getFirst();
+        for (int i = 0; client.ask("SET full:" + i + " " + "x".repeat(100_000)).equals("+OK"); i++)
+            assertThat(i).isLessThan(100);
+
+        List<String> replies = askAll(client, each(41, i -> i == 20 ? "SET full:more v" : "INCR k" + i));
+        assertThat(replies.get(20)).startsWith("-OOM");
+        assertThat(Collections.frequency(replies, ":1")).isEqualTo(40);
+    }
+
+    @Test
+    void aWaiterGetsTheElementBeforeALaterPopOfThePipeline() {
+        needs(Rule.SHARING_SPARES_WAITERS, rules -> {
+            Story story = story(rules, PipelineOrder.CONNECTION);
+            List<StoryClient> clients = StoryClient.atEachShard(story);
+            StoryClient waiter = clients.getLast();
+            waiter.send("BLPOP queue 0");
+            story.pass(1);
+            List<String> lines = new ArrayList<>(List.of(each(30, i -> "INCR k" + i)));
+            lines.addAll(List.of("RPUSH queue job", "LPOP queue"));
+
+            assertThat(clients.getFirst().ask(lines.toArray(String[]::new))).doesNotContain("job");
+            story.await(() -> !waiter.replies.isEmpty());
+            assertThat(waiter.replies.getFirst()).contains("job");
+        });
+    }
+
+    @Test
+    void noRequestRunsTwiceIfTheNetworkFailsDuringItsSharedTransaction() {
+        needs(Rule.SHARED_DOUBT_IS_UNCERTAIN, rules -> {
+            Story story = story(rules, PipelineOrder.CONNECTION);
+            List<StoryClient> clients = StoryClient.atEachShard(story);
+            StoryClient client = clients.getFirst();
+            IntSupplier intentCount = () -> clients.stream()
+                    .mapToInt(each -> each.shard.shard().transactions().waits().intentCount())
+                    .sum();
+            for (String line : each(KEYS, i -> "INCR k" + i)) client.send(line);
+            assertThat(story.run.await(() -> intentCount.getAsInt() > 0, Story.SECOND, LOOK_NANOS))
+                    .isTrue();
+            assertThat(story.run.await(() -> intentCount.getAsInt() == 0, Story.SECOND, LOOK_NANOS))
+                    .isTrue();
+            story.run.fleet().cutOff(story.node(1).id(), true, true);
+            story.pass(6);
+            story.run.fleet().network().healCuts();
+            story.await(() -> client.replies.size() == KEYS);
+            List<String> replies = List.copyOf(client.replies);
+            story.awaitRest();
+
+            assertThat(numbers(client.ask(MGET))).containsOnly(1);
+            assertThat(replies.getLast()).startsWith("-UNCERTAIN");
+        });
+    }
+}
