@@ -81,6 +81,7 @@ final class RemoteRows implements Span {
     private final LongScript longScript;
     private final Fetched fetched;
     private final ElementMisses elementMisses;
+    private final Lookups lookups = new Lookups();
     private final Map<RowKey, Held> held = new LinkedHashMap<>();
     private final Map<Generation, Long> standIns = new LinkedHashMap<>();
     private final List<Generation> generations = new ArrayList<>();
@@ -284,6 +285,10 @@ final class RemoteRows implements Span {
             fetched.add(
                     Scan.prefixOf(row), new Page(List.of(new Page.Row(row, value, found.length())), Optional.empty()));
         }
+    }
+
+    Lookups lookups() {
+        return lookups;
     }
 
     // ---- Pieces ----

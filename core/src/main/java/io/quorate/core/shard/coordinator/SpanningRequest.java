@@ -228,8 +228,9 @@ final class SpanningRequest implements RowSource {
     }
 
     @Override
-    public void fetch(NotResidentException missing, Consumer<@Nullable String> then) {
+    public void fetch(NotResidentException missed, Consumer<@Nullable String> then) {
         RemoteRows its = Objects.requireNonNull(rows);
+        NotResidentException missing = its.lookups().plan(missed, build != null);
         next = () -> then.accept(null);
         read(wanted -> {
             if (build == null) its.missed(missing, wanted);
