@@ -45,6 +45,7 @@ public final class Execution {
     private int partition;
 
     private boolean isInScript;
+    private boolean isShared;
     private PartObserver partObserver = PartObserver.NONE;
     private @Nullable List<Runnable> effects;
     private @Nullable Runnable earlyEffect;
@@ -182,6 +183,16 @@ public final class Execution {
     /// True if the command is a request of its own, and not part of a `MULTI` or a script.
     public boolean isAlone() {
         return isAlone;
+    }
+
+    /// Notes that the parts of this run are requests of their own, which run singly if the run is refused.
+    public void share() {
+        isShared = true;
+    }
+
+    /// True for a part of a run that requests [share][#share].
+    public boolean isShared() {
+        return outer == null ? isShared : outer.isShared();
     }
 
     /// True if the command may return [Reply.Continued], and so work in pieces.

@@ -211,6 +211,16 @@ class SpanningBuildStoryTest {
     }
 
     @Test
+    void aBuildSharesNoTransactionWithItsPipeline() {
+        startWithASet(Rules.ALL);
+        long before = endOfA();
+
+        assertThat(ask(1, "INCR c", "INCR d", "INCR c", "INCR d", "RENAME b a", "SCARD a", "INCR c", "INCR d"))
+                .containsExactly("1", "1", "2", "2", "OK", "" + COUNT, "3", "3");
+        assertThat(endOfA()).as("a record for each piece").isGreaterThan(before + 10);
+    }
+
+    @Test
     void readersGoOnAndWritersWait() {
         startWithASet(Rules.ALL);
         ClusterNode.Session renamer = begin("RENAME b a");

@@ -12,6 +12,7 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.store.TooLargeException;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
 import java.util.ArrayList;
@@ -72,7 +73,8 @@ public final class Building implements Continuation {
         Transaction transaction = execution.transaction();
         List<@Nullable Head> before = prefixes(transaction, plan.keys());
         int countMax = limits.rowsPerTurnMax();
-        if (!execution.isAlone() || limits.areForOneTurn() || !transaction.takesPieces())
+        boolean mayBeAlone = execution.isAlone() || execution.isShared();
+        if (!mayBeAlone || limits.areForOneTurn() || !transaction.takesPieces())
             return new Building(body, plan, before, Integer.MAX_VALUE).goOn(execution, Long.MAX_VALUE);
         if (!transaction.spansPartitions()) return new Building(body, plan, before, countMax).goOn(execution, 0);
         countMax = transaction.rules().limit(countMax, 1);
@@ -130,6 +132,8 @@ public final class Building implements Continuation {
                 transaction.deleteRow(plan.key().buried(generation));
             return plan.end().put(transaction, made);
         }
+        // Built whole, the value would keep readers of its keys waiting.
+        if (!execution.isAlone()) throw TooLargeException.of("builds a large value only if it runs alone");
         long under = made == null ? Head.NO_GENERATION : made.generation();
         if (under != generation) transaction.putRow(plan.key().buried(under), NO_BYTES);
         execution.effect(() -> {

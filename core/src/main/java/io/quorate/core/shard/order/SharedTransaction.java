@@ -73,6 +73,7 @@ final class SharedTransaction implements Sharing, PartObserver {
 
     Reply run(Execution execution) {
         execution.observeParts(this);
+        execution.share();
         return stages.runAll(parts, execution);
     }
 
