@@ -75,7 +75,11 @@ class ScriptClusterTest {
         assertThat(ask(0, "EVAL", "return redis.call('set', 'a', 'b')", "0")).isEqualTo("+OK");
         assertThat(RunningNode.talk(cluster.directPort(0), "EVAL \"return redis.call('set', 'a', 'b')\" 0\r\nQUIT\r\n"))
                 .startsWith(refused);
-        assertThat(ask(0, "EVAL", "return redis.call('dbsize')", "0")).startsWith(refused);
+        assertThat(RunningNode.talk(cluster.directPort(0), "EVAL \"return redis.call('dbsize')\" 0\r\nQUIT\r\n"))
+                .startsWith(refused);
+        String purge = "redis.call('mset', 'gone:1', 1, 'gone:2', 2)"
+                + " return redis.call('del', unpack(redis.call('keys', 'gone:*')))";
+        assertThat(ask(0, "EVAL", purge, "1", "b")).isEqualTo(":2");
         assertThat(ask(0, "EVAL", "return redis.call('get', 'a')", "1", "b")).isEqualTo("$1\r\nb");
         String ofTheClock = "local t = redis.call('time') return redis.call('incr', KEYS[1] .. t[1] .. t[2])";
         assertThat(ask(0, "EVAL", ofTheClock, "1", "b")).isEqualTo(":1");

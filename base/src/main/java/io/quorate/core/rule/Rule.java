@@ -429,6 +429,10 @@ public enum Rule {
     BUILT_AT_HOME(Part.TRANSACTION, "an intent names pieces, which the next leader sweeps"),
     /// Writers of a reserved key wait (B3).
     WRITER_AWAITS_BUILD(Part.TRANSACTION, "writes make a build start again and again"),
+    /// A transaction about all keys holds whole partitions (T21).
+    ALL_KEYS_ARE_HELD(Part.TRANSACTION, "hold only the named keys of a transaction about all keys"),
+    /// A partition is held whole only under the layout that the coordinator knows (T22).
+    WHOLE_HOLDS_SHARE_LAYOUT(Part.TRANSACTION, "hold whole partitions whose keys have moved"),
     /// A cut marks its partitions only when all of them pause (C1).
     CUT_PAUSES_ALL(Part.TRANSACTION, "let writes go on while a cut is taken"),
     /// A view of a cut has no record behind its marker (C2).

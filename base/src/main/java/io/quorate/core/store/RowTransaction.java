@@ -79,7 +79,7 @@ abstract sealed class RowTransaction permits Transaction {
         return time;
     }
 
-    /// True if the transaction is over several partitions. It then lists no keys.
+    /// True if the transaction is over several partitions.
     public final boolean spansPartitions() {
         return span != null;
     }
@@ -102,6 +102,13 @@ abstract sealed class RowTransaction permits Transaction {
     /// Drops the run if a row is held.
     final void pass(RowKey row, boolean isWrite) {
         if (gate != null && gate.stops(row, isWrite)) throw new NotResidentException(List.of(row), List.of());
+    }
+
+    /// Drops a run over several partitions unless it holds all keys.
+    final void requireAllHeld() {
+        if (span != null) {
+            var _ = span.counts();
+        }
     }
 
     // ---- Single rows ----
@@ -239,7 +246,11 @@ abstract sealed class RowTransaction permits Transaction {
 
     /// As [#scan], with the rows of the keys that the partition does not [own][#owns].
     public final Page scanWithHidden(Scan scan) {
-        if (scan.from().kind() == RowKey.HEAD_SPACE) pass(RowGate.ALL_KEYS, false);
+        if (scan.from().kind() == RowKey.HEAD_SPACE) {
+            pass(RowGate.ALL_KEYS, false);
+            requireAllHeld();
+        }
+        if (span != null) return merged(scan, hasFlushed(scan.from()) ? Page.NOTHING : fetchedPage(scan));
         boolean isCacheable = seesNewest() && scan.isShort() && scan.filter().needsOnlyPrefixes();
         Page cached = isCacheable ? rows.cachedPrefixes(scan) : null;
         if (cached != null) return withOwnWrites(scan, cached);
@@ -493,6 +504,7 @@ abstract sealed class RowTransaction permits Transaction {
     /// Deletes all rows but the [KeptRows] and the [TransactionRows].
     final void deleteAll() {
         pass(RowGate.ALL_KEYS, true);
+        requireAllHeld();
         RowKey first = RowKey.startOf(RowKey.HEAD_SPACE);
         RowKey end = RowKey.startOf(RowKey.END_OF_DATA_SPACES);
         List<WriteSet.Change.DeleteRange> ranges = rules.hold(Rule.KEPT_ROWS_OUTLIVE_FLUSH)
@@ -502,7 +514,7 @@ abstract sealed class RowTransaction permits Transaction {
                 : List.of(new WriteSet.Change.DeleteRange(first, end));
         Writes own = writes();
         writes = own.thenDelete(
-                ranges, rows.keyCount() + own.keyCountChange(), rows.expiringCount() + own.expiringCountChange());
+                ranges, storedKeyCount() + own.keyCountChange(), storedExpiringCount() + own.expiringCountChange());
     }
 
     /// Deletes all rows of some ranges, after the earlier writes. Parameters as of [Writes#thenDelete].
@@ -535,13 +547,26 @@ abstract sealed class RowTransaction permits Transaction {
     public final long keyCount() {
         pass(RowGate.ALL_KEYS, false);
         seeAll();
-        return rows.keyCount() + (writes == null ? 0 : writes.keyCountChange());
+        return storedKeyCount() + (writes == null ? 0 : writes.keyCountChange());
     }
 
     /// Number of keys with a deadline, passed or not.
     final long expiringCount() {
         seeAll();
-        return rows.expiringCount() + (writes == null ? 0 : writes.expiringCountChange());
+        return storedExpiringCount() + (writes == null ? 0 : writes.expiringCountChange());
+    }
+
+    private long storedKeyCount() {
+        return span == null ? rows.keyCount() : span.counts().keys();
+    }
+
+    private long storedExpiringCount() {
+        return span == null ? rows.expiringCount() : span.counts().expiring();
+    }
+
+    /// True if the transaction has deleted all rows of a row's database.
+    public final boolean hasFlushed(RowKey row) {
+        return writes != null && writes.deletes(row);
     }
 
     /// True if nothing was written.

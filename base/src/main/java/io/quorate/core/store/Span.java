@@ -21,6 +21,16 @@ public interface Span {
     /// @param micros the reading now
     long reading(int number, long micros);
 
+    /// The numbers of keys in all partitions with leaders, before the run.
+    ///
+    /// @throws NotResidentException unless all these partitions are held whole
+    SpanRow.Counts counts();
+
+    /// The number of keys in leaderless tables, which are not held.
+    ///
+    /// @throws NotResidentException if it is not read yet
+    long leaderlessKeyCount();
+
     /// Has a run wait for rows that it has missed, which only one beside the shard's thread can.
     ///
     /// @return true if the transaction now finds the rows; false if the run must be dropped

@@ -26,6 +26,17 @@ public record SpanRow(long version, boolean hasStrays, long move, Counts pending
             return new Counts(keys + more.keys, expiring + more.expiring, others.plus(more.others));
         }
 
+        /// The keys of one database, if these are the numbers of a partition.
+        public long keyCount(int database) {
+            return database == 0 ? keys - others.keyCount() : others.keyCount(database);
+        }
+
+        /// The numbers of a partition without those of one database.
+        public Counts without(int database) {
+            long itsExpiring = database == 0 ? expiring - others.expiringCount() : others.expiringCount(database);
+            return new Counts(keys - keyCount(database), expiring - itsExpiring, others.without(database));
+        }
+
         public Counts negated() {
             return new Counts(-keys, -expiring, others.negated());
         }

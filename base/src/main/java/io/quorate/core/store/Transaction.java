@@ -371,18 +371,30 @@ public final class Transaction extends RowTransaction {
 
     /// Deletes all keys of a database.
     public void clear(int database) {
+        requireAllHeld();
         DatabaseCounts others = others();
         if (database == 0 && others.keyCount() == 0) {
             clear();
             return;
         }
         long expiring = database == 0 ? expiringCount() - others.expiringCount() : others.expiringCount(database);
-        delete(DatabaseCounts.rowsOf(database), keyCount(database), expiring);
+        delete(DatabaseCounts.rowsOf(database), ownKeyCount(database), expiring);
         put(others.without(database));
     }
 
     /// Number of keys in a database, including expired keys that are not yet deleted.
     public long keyCount(int database) {
+        requireAllHeld();
+        if (span == null || database != 0 || hasFlushed(Key.headsFrom(0, 0))) return ownKeyCount(database);
+        return ownKeyCount(0) + span.leaderlessKeyCount();
+    }
+
+    /// The numbers of keys in all databases.
+    public SpanRow.Counts counts() {
+        return new SpanRow.Counts(keyCount(), expiringCount(), others());
+    }
+
+    private long ownKeyCount(int database) {
         DatabaseCounts others = others();
         return database == 0 ? keyCount() - others.keyCount() : others.keyCount(database);
     }

@@ -22,6 +22,11 @@ public final class Glob {
         this.pattern = pattern;
     }
 
+    /// The pattern; not to be changed.
+    public byte[] pattern() {
+        return pattern;
+    }
+
     /// True if the pattern is `*` alone.
     public boolean isAll() {
         return pattern.length == 1 && pattern[0] == '*';

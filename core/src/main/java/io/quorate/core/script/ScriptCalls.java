@@ -9,6 +9,7 @@ import io.quorate.core.command.CutShort;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.keyspace.Keyspace;
 import io.quorate.core.shard.script.LongScript;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.NotResidentException;
@@ -27,8 +28,8 @@ final class ScriptCalls implements Calls {
             Reply.error(NON_LOCAL + " (give the keys one {hash tag}, or use the plain port;"
                     + " after an upgrade, run `quorate upgrade finish`)");
     private static final Reply ALL_KEYS =
-            Reply.error(NON_LOCAL + " (a command about all keys needs them in one partition:"
-                    + " send it alone, or form the cluster with --partition one)");
+            Reply.error(NON_LOCAL + " (a command about all keys: send it alone, or use the plain port;"
+                    + " after an upgrade, run `quorate upgrade finish`)");
     private static final Reply READ_ONLY = Reply.error("ERR Write commands are not allowed from read-only scripts.");
 
     /// Commands of one run that `MONITOR` shows: they are kept until the run has succeeded.
@@ -115,7 +116,11 @@ final class ScriptCalls implements Calls {
 
     private @Nullable Reply whyNotHere(Command command, byte[][] arguments) {
         boolean isAboutAllKeys = command.keys().isEmpty() && (command.is(Flag.WRITE) || command.is(Flag.READONLY));
-        if (isAboutAllKeys && !node.isWhole(outer.partition())) return ALL_KEYS;
+        if (isAboutAllKeys) {
+            if (node.reachesBeyond(outer, command, arguments)) throw NotResidentException.elsewhere();
+            boolean isServed = !outer.transaction().spansPartitions() || Keyspace.maySpan(command);
+            return isServed && node.isWhole(outer.partition()) ? null : ALL_KEYS;
+        }
         boolean areHere = true;
         try {
             for (int place : command.keyPlaces(arguments)) areHere &= node.isIn(outer.partition(), arguments[place]);

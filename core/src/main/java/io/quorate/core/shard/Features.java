@@ -112,6 +112,7 @@ final class Features {
                 scatter,
                 commitWait,
                 longScript,
+                forwarding,
                 observer::prepareFor);
         bulk = new BulkRequests(shard.partitions(), new Pace(shard.env()::monotonicNanos));
         snapshots = new SnapshotReads(shard, storage.memory().readBytesMax());

@@ -8,8 +8,10 @@ import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.keyspace.Keyspace;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.LogRecord;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.leaderless.Witnesses;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.auth.Authorizer;
@@ -378,9 +380,11 @@ public final class Shard {
         return partitions.isIn(partition, key);
     }
 
-    /// True if a partition has the keys of all slots.
+    /// True if a script in a partition, or over several, may call commands about all keys.
     public boolean isWhole(int partition) {
-        return partitions.isWhole(partition);
+        return partition == Target.SEVERAL
+                ? partitions.hasLevel(FeatureLevel.ONE_REDIS)
+                : partitions.isWhole(partition);
     }
 
     /// True if a command of a script has keys in other partitions, and its request may become a transaction over them.
@@ -388,6 +392,8 @@ public final class Shard {
         int own = script.partition();
         boolean isDirect = script.caller().seesCluster();
         if (own == Target.SEVERAL || isDirect || !partitions.hasTransactions()) return false;
+        if (Keyspace.maySpan(command))
+            return partitions.hasLevel(FeatureLevel.ONE_REDIS) && !(partitions.isUndivided() && isWhole(own));
         try {
             return command.keysOf(arguments).stream().anyMatch(key -> !partitions.isIn(own, key))
                     || command.patternsOf(arguments).stream().anyMatch(pattern -> !partitions.isIn(own, pattern));

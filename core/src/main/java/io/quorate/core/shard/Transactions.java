@@ -9,6 +9,7 @@ import io.quorate.core.shard.coordinator.Attempts;
 import io.quorate.core.shard.coordinator.Cuts;
 import io.quorate.core.shard.coordinator.SpanningRequests;
 import io.quorate.core.shard.coordinator.TransactionCounts;
+import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.multi.Watches;
 import io.quorate.core.shard.participant.Participants;
 import io.quorate.core.shard.participant.TransactionListing;
@@ -49,6 +50,7 @@ public final class Transactions {
             ScatterGather scatter,
             CommitWait commitWait,
             LongScript longScript,
+            Forwarding forwarding,
             Predicate<RowForm> forms) {
         this.shard = shard;
         network = new TxnNetwork(shard.env());
@@ -66,7 +68,8 @@ public final class Transactions {
                         blocking::serveKeys,
                         row -> blocking.keyWaits().count(row) > 0),
                 network);
-        requests = new SpanningRequests(shard, storage, attempts, blocking, commitWait, longScript, scatter::divide);
+        requests = new SpanningRequests(
+                shard, storage, attempts, blocking, commitWait, longScript, forwarding, scatter::divide);
         turns = blocking.turns();
         cuts = new Cuts(attempts);
         network.deliverTo((from, message) -> {

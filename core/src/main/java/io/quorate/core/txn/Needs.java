@@ -7,6 +7,7 @@ import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The data that a transaction asks of one partition. Heads and [KeptRows] among them are held first.
 ///
@@ -15,8 +16,14 @@ import java.util.List;
 /// @param scans ranges of elements, with the filter [Scan#ALL]
 /// @param watches watches that must be unbroken
 /// @param session positions that the log must not have lost
+/// @param whole empty unless the whole partition is held
 public record Needs(
-        List<RowKey> prefixes, List<RowKey> rows, List<Scan> scans, List<Watch> watches, List<Seen> session) {
+        List<RowKey> prefixes,
+        List<RowKey> rows,
+        List<Scan> scans,
+        List<Watch> watches,
+        List<Seen> session,
+        Optional<Whole> whole) {
     /// @param token names the `WATCH` that has begun it
     public record Watch(RowKey head, long token) {}
 
@@ -25,7 +32,17 @@ public record Needs(
 
     /// Needs to which more can be added.
     public static Needs none() {
-        return new Needs(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        return of(Optional.empty());
+    }
+
+    /// As [#none], for a hold on the whole partition.
+    public static Needs of(Whole whole) {
+        return of(Optional.of(whole));
+    }
+
+    private static Needs of(Optional<Whole> whole) {
+        return new Needs(
+                new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), whole);
     }
 
     /// The rows to hold.
@@ -60,9 +77,10 @@ public record Needs(
             sink.putVarint(seen.position().offset());
             sink.putByte(seen.isCommitted() ? 1 : 0);
         });
+        whole.ifPresent(its -> its.encode(sink));
     }
 
-    static Needs decode(ByteSource source) {
+    static Needs decode(ByteSource source, boolean isWhole) {
         return new Needs(
                 Lists.getRows(source),
                 Lists.getRows(source),
@@ -70,6 +88,7 @@ public record Needs(
                 Lists.get(source, () -> new Watch(Lists.row(source), source.getLong())),
                 Lists.get(
                         source,
-                        () -> new Seen(new Position(source.getVarint(), source.getVarint()), source.getByte() == 1)));
+                        () -> new Seen(new Position(source.getVarint(), source.getVarint()), source.getByte() == 1)),
+                isWhole ? Optional.of(Whole.decode(source)) : Optional.empty());
     }
 }

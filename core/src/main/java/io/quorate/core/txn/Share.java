@@ -23,10 +23,17 @@ public record Share(WriteSet writes, int newCount, DatabaseCounts counts, List<R
         List<WriteSet.Change> changes = new ArrayList<>(writes.changes().size());
         for (WriteSet.Change change : writes.changes()) {
             changes.add(
-                    Generations.map((WriteSet.Change.OfRow) change, its -> its <= newCount ? first + its - 1 : its));
+                    change instanceof WriteSet.Change.OfRow row
+                            ? Generations.map(row, its -> its <= newCount ? first + its - 1 : its)
+                            : change);
         }
         return new Share(
                 new WriteSet(0, writes.keyCountChange(), writes.expiringCountChange(), changes), 0, counts, forms);
+    }
+
+    /// True if the writes begin with the deletion of a database.
+    public boolean flushes() {
+        return !writes.changes().isEmpty() && writes.changes().getFirst() instanceof WriteSet.Change.DeleteRange;
     }
 
     /// The bytes that the writes count as.

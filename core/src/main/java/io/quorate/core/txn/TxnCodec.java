@@ -4,6 +4,7 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Position;
 import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.store.Page;
+import io.quorate.core.store.SpanRow;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Demand;
 import io.quorate.core.txn.TxnMessage.Header;
@@ -12,6 +13,7 @@ import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The encoding of a [TxnMessage]: `| kind u8 | id | partition varint | step varint | the other fields in order |`.
@@ -33,6 +35,8 @@ public final class TxnCodec {
     private static final int REFUSED = 15;
     private static final int CHANGED = 16;
     private static final int SIZED = 17;
+    private static final int READ_WHOLE = 18;
+    private static final int SHOWN_WITH_COUNTS = 19;
     private static final int SHARED_READ = 25;
     private static final int RESERVE = 30;
     private static final int PIECE = 31;
@@ -46,7 +50,7 @@ public final class TxnCodec {
         Header header = message.header();
         switch (message) {
             case TxnMessage.Read read -> {
-                put(read.isShared() ? SHARED_READ : READ, header, sink);
+                put(read.needs().whole().isPresent() ? READ_WHOLE : read.isShared() ? SHARED_READ : READ, header, sink);
                 read.grant().encode(sink);
                 sink.putByte(KINDS.indexOf(read.kind()));
                 put(read.mayWait(), sink);
@@ -143,7 +147,7 @@ public final class TxnCodec {
     }
 
     private static void put(TxnMessage.Shown shown, ByteSink sink) {
-        put(SHOWN, shown.header(), sink);
+        put(shown.counts().isEmpty() ? SHOWN : SHOWN_WITH_COUNTS, shown.header(), sink);
         shown.grant().encode(sink);
         sink.putLong(shown.time());
         sink.putVarint(shown.rows().size());
@@ -156,6 +160,7 @@ public final class TxnCodec {
             Lists.putRows(sink, page.next().stream().toList());
         });
         put(shown.isWatchBroken(), sink);
+        shown.counts().ifPresent(counts -> counts.encode(sink));
     }
 
     private static void put(Page.Row row, ByteSink sink) {
@@ -169,7 +174,7 @@ public final class TxnCodec {
         int kind = source.getByte();
         var header = new Header(TxnId.decode(source), Lists.number(source), source.getVarint());
         return switch (kind) {
-            case READ, SHARED_READ ->
+            case READ, SHARED_READ, READ_WHOLE ->
                 new TxnMessage.Read(
                         header,
                         Grant.decode(source),
@@ -177,7 +182,7 @@ public final class TxnCodec {
                         flag(source),
                         Lists.number(source),
                         source.getVarint(),
-                        Needs.decode(source),
+                        Needs.decode(source, kind == READ_WHOLE),
                         kind == SHARED_READ);
             case RELEASE ->
                 new TxnMessage.Release(
@@ -206,7 +211,7 @@ public final class TxnCodec {
             case FINISHED -> new TxnMessage.Finished(header, Lists.number(source));
             case FORGET -> new TxnMessage.Forget(header);
             case SIZED -> new TxnMessage.Sized(header, source.getVarint());
-            case SHOWN -> shown(header, source);
+            case SHOWN, SHOWN_WITH_COUNTS -> shown(header, source, kind == SHOWN_WITH_COUNTS);
             case DONE ->
                 new TxnMessage.Done(
                         header,
@@ -218,7 +223,7 @@ public final class TxnCodec {
         };
     }
 
-    private static TxnMessage shown(Header header, ByteSource source) {
+    private static TxnMessage shown(Header header, ByteSource source, boolean hasCounts) {
         Grant grant = Grant.decode(source);
         long time = source.getLong();
         List<Page.@Nullable Row> rows = new ArrayList<>();
@@ -228,7 +233,14 @@ public final class TxnCodec {
                 () -> new Page(
                         Lists.get(source, () -> row(source)),
                         Lists.getRows(source).stream().findFirst()));
-        return new TxnMessage.Shown(header, grant, time, rows, pages, flag(source));
+        return new TxnMessage.Shown(
+                header,
+                grant,
+                time,
+                rows,
+                pages,
+                flag(source),
+                hasCounts ? Optional.of(SpanRow.Counts.decode(source)) : Optional.empty());
     }
 
     private static Page.Row row(ByteSource source) {

@@ -5,9 +5,11 @@ import io.quorate.core.log.Position;
 import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.store.SpanRow;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Demand;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A message about one attempt in one partition. Each may be lost, repeated, late and out of order.
@@ -107,15 +109,27 @@ public sealed interface TxnMessage {
     ///
     /// @param time see [Hold#time]
     /// @param rows for the prefixes and then the rows, in order; null for a row that does not exist
-    /// @param pages one for each scan
+    /// @param pages one for each scan, and then one for the listing of a [Whole]
+    /// @param counts the partition's numbers of keys, for a [Whole] without a listing
     record Shown(
             Header header,
             Grant grant,
             long time,
             List<Page.@Nullable Row> rows,
             List<Page> pages,
-            boolean isWatchBroken)
+            boolean isWatchBroken,
+            Optional<SpanRow.Counts> counts)
             implements Answer {
+        public Shown(
+                Header header,
+                Grant grant,
+                long time,
+                List<Page.@Nullable Row> rows,
+                List<Page> pages,
+                boolean isWatchBroken) {
+            this(header, grant, time, rows, pages, isWatchBroken, Optional.empty());
+        }
+
         /// The bytes of all rows.
         public long bytes() {
             return bytesOf(rows)

@@ -1,9 +1,14 @@
 package io.quorate.core.command.keyspace;
 
+import io.quorate.core.command.Course;
 import io.quorate.core.command.Glob;
+import io.quorate.core.command.TypeName;
+import io.quorate.core.command.scatter.ScanPart;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.Scan;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /// The keys that a listing wants. The reader applies the filter, so that no other key reaches the shard.
 ///
@@ -12,13 +17,39 @@ import io.quorate.core.store.Scan;
 ///
 /// @param glob the pattern that the key must match
 /// @param type the type of the value, [#ANY_TYPE] or [#NO_TYPE]
-public record HeadFilter(Glob glob, int type) implements Scan.Filter {
+/// @param keptCountMax number of wanted keys after which a page may end
+public record HeadFilter(Glob glob, int type, int keptCountMax) implements Scan.Filter {
     static final int ANY_TYPE = -1;
     /// Matches no key.
     static final int NO_TYPE = -2;
 
     /// Every key.
     static final HeadFilter ALL = new HeadFilter(Glob.ALL, ANY_TYPE);
+
+    public HeadFilter(Glob glob, int type) {
+        this(glob, type, Scan.UNBOUNDED);
+    }
+
+    /// The same keys, for pages that end after so many of them.
+    HeadFilter keeping(int count) {
+        return new HeadFilter(glob, type, count);
+    }
+
+    /// True if every key is wanted.
+    public boolean keepsAll() {
+        return type == ANY_TYPE && glob.isAll();
+    }
+
+    /// The `SCAN` that has another node look for these keys. Parameters as of [ScanPart#of(int, long, int, byte[])].
+    public Course.Part scanOf(int partition, long from, int count) {
+        Course.Part part = ScanPart.of(partition, from, count, glob.pattern());
+        if (type == ANY_TYPE) return part;
+        byte[][] request = Arrays.copyOf(part.request(), part.request().length + 2);
+        request[request.length - 2] = "TYPE".getBytes(StandardCharsets.US_ASCII);
+        request[request.length - 1] =
+                (type == NO_TYPE ? "none" : TypeName.of(type)).getBytes(StandardCharsets.US_ASCII);
+        return new Course.Part(partition, request);
+    }
 
     /// The keys of any type that match a pattern.
     public static HeadFilter of(Glob glob) {

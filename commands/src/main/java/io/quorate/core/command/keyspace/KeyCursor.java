@@ -6,7 +6,9 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.Scan;
+import io.quorate.core.store.Transaction;
 import java.util.List;
+import java.util.Optional;
 
 /// `SCAN`: all keys in portions. The server keeps nothing between calls.
 ///
@@ -21,16 +23,35 @@ final class KeyCursor {
     private KeyCursor() {}
 
     static Reply scan(Execution execution) {
-        boolean isExact = execution.caller().isNode();
+        boolean isExact = isExact(execution);
         ScanRequest request = ScanRequest.of(execution, isExact);
         if (request.from() >= Key.PLACES) return reply(0, List.of(), execution);
         return page(execution, request.from(), request.count(), request.filter());
     }
 
+    /// True for a part of another node's `SCAN`. A script or a transaction that a node forwards is its client's.
+    private static boolean isExact(Execution execution) {
+        return execution.caller().isNode() && execution.isAlone();
+    }
+
+    /// Over several partitions each call costs round trips, so `count` bounds the keys that match, and not those that
+    /// the leaders pass over.
+    private static Page scan(Execution execution, long from, int count, HeadFilter filter) {
+        Transaction transaction = execution.transaction();
+        int database = execution.database();
+        if (!transaction.spansPartitions() || filter.keepsAll())
+            return transaction.scan(Keyspace.heads(database, from, Key.PLACES, count, filter));
+        Page page = transaction.scan(Keyspace.heads(database, from, Key.PLACES, COUNT_MAX, filter.keeping(count)));
+        List<Page.Row> rows = page.rows();
+        return rows.size() <= count
+                ? page
+                : new Page(rows.subList(0, count), Optional.of(rows.get(count).key()));
+    }
+
     private static Reply page(Execution execution, long from, int count, HeadFilter filter) {
-        Page page = execution.transaction().scan(Keyspace.heads(execution.database(), from, Key.PLACES, count, filter));
+        Page page = scan(execution, from, count, filter);
         if (page.next().isEmpty()) return reply(0, page.rows(), execution);
-        boolean isExact = execution.caller().isNode();
+        boolean isExact = isExact(execution);
         long reached = Key.placeOf(page.next().get());
         long end = isExact ? reached : ScanCursor.floor(reached);
         if (end > from) return reply(end, before(end, page.rows()), execution);
@@ -52,7 +73,7 @@ final class KeyCursor {
 
     private static Reply reply(long place, List<Page.Row> rows, Execution execution) {
         long exact = place == Key.PLACES ? 0 : place;
-        long cursor = execution.caller().isNode() ? exact : ScanCursor.of(place);
+        long cursor = isExact(execution) ? exact : ScanCursor.of(place);
         List<Page.Row> living = LivingKeys.of(execution.transaction(), rows);
         return Reply.array(List.of(Reply.bulk(Numbers.bytes(cursor)), LivingKeys.reply(living)));
     }

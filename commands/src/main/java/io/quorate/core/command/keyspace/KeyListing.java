@@ -75,21 +75,12 @@ final class KeyListing implements Continuation {
         this.limits = limits;
     }
 
-    /// The keys that a listing in one piece wants. A reader's thread passes over any number of others.
-    private record Matching(HeadFilter heads, int keptCountMax) implements Scan.Filter {
-        @Override
-        public Scan.Keep keep(byte[] key, byte[] value) {
-            return heads.keep(key, value);
-        }
-    }
-
     /// Lists all keys at once, inside `MULTI` or a script.
     Reply runWhole(Execution execution) {
         Transaction transaction = execution.transaction();
         long bytesMax = Math.min(limits.listingBytesMax(), transaction.readBytesMax());
         int countMax = Math.clamp(bytesMax / LISTED_BYTES, ROWS_IN_TRANSACTION_MAX, Integer.MAX_VALUE - 1);
-        var matching = new Matching(filter, countMax + 1);
-        Page page = transaction.scan(new Scan(firstKey, behindAllKeys, Scan.UNBOUNDED, matching));
+        Page page = transaction.scan(new Scan(firstKey, behindAllKeys, Scan.UNBOUNDED, filter.keeping(countMax + 1)));
         if (page.next().isPresent() || page.rows().size() > countMax) {
             throw new Refusal("ERR KEYS inside MULTI or a script returns at most " + countMax
                     + " keys: use a narrower pattern, or SCAN");

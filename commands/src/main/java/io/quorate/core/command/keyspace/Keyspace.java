@@ -19,7 +19,15 @@ import java.util.function.Consumer;
 
 /// Commands on all keys: count, list, pick at random, delete.
 public final class Keyspace {
+    private static final List<String> SPANNING =
+            List.of("dbsize", "keys", "scan", "randomkey", "flushdb", "flushall", "swapdb");
+
     private Keyspace() {}
+
+    /// True for the commands about all keys that a transaction over all partitions can run.
+    public static boolean maySpan(Command command) {
+        return command.isAboutAllKeys() && SPANNING.contains(command.name());
+    }
 
     public static List<Command> commands(CommandLimits limits) {
         return List.of(
@@ -87,7 +95,12 @@ public final class Keyspace {
 
     private static Reply keys(Execution execution, CommandLimits limits) {
         var listing = new KeyListing(execution.database(), new Glob(execution.argument(1)), limits);
-        return execution.isAlone() ? listing.run(execution) : listing.runWhole(execution);
+        return isInPieces(execution) ? listing.run(execution) : listing.runWhole(execution);
+    }
+
+    /// True if a search may take many turns: it is a request of its own, in one partition.
+    static boolean isInPieces(Execution execution) {
+        return execution.isAlone() && !execution.transaction().spansPartitions();
     }
 
     /// A scan of the heads of a database's keys from one place to another.

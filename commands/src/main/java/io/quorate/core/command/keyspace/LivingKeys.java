@@ -45,7 +45,9 @@ final class LivingKeys {
     ///
     /// @param past head rows of the expired keys
     static void delete(Transaction transaction, List<RowKey> past) {
-        List<Key> first = past.stream().limit(DELETED_MAX).map(Key::ofHead).toList();
+        // No partition adopts the time of a run over several, so each key needs its own deletion there.
+        int countMax = transaction.spansPartitions() ? past.size() : DELETED_MAX;
+        List<Key> first = past.stream().limit(countMax).map(Key::ofHead).toList();
         transaction.requirePrefixes(first);
         first.forEach(transaction::headPrefix); // reading an expired key deletes it
     }

@@ -1,5 +1,6 @@
 package io.quorate.core.shard.coordinator;
 
+import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.FeatureLevel;
@@ -18,8 +19,10 @@ import io.quorate.core.store.RowForm;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
 import io.quorate.core.store.Span;
+import io.quorate.core.store.SpanRow;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
+import io.quorate.core.table.Demand;
 import io.quorate.core.txn.Generations;
 import io.quorate.core.txn.Needs;
 import io.quorate.core.txn.Share;
@@ -52,6 +55,8 @@ final class RemoteRows implements Span {
 
     /// Runs after which a long request waits for its rows in place: more than the deepest command needs.
     private static final int REPEATED_RUNS_MAX = 10;
+
+    private static final byte[] NO_BYTES = {};
 
     private record Generation(int partition, long real) {}
 
@@ -92,6 +97,10 @@ final class RemoteRows implements Span {
     private int first = -1;
     private long time;
     private int missCount;
+    private @Nullable AllKeys all;
+
+    /// Room for the heads that listings bring along, which the run may not need.
+    private long listedBytesLeft;
 
     /// The stand-in of the generation that a [Build] has reserved; 0 if there is none, or it has rows already.
     private long offered;
@@ -101,6 +110,7 @@ final class RemoteRows implements Span {
         this.longScript = longScript;
         fetched = Fetched.ofHeldRows(bytesMax);
         elementMisses = new ElementMisses(bytesMax);
+        listedBytesLeft = bytesMax / 4;
         this.partitions = partitions;
         this.terms = terms;
         base = id.number() << GENERATION_BITS;
@@ -182,6 +192,62 @@ final class RemoteRows implements Span {
         for (Scan whole : elementMisses.count(missing)) need(whole, into);
     }
 
+    // ---- All keys ----
+
+    /// Has the attempt hold all partitions. Called before any other need is added.
+    ///
+    /// @param command any command of the request
+    void needAll(AllKeys keys, Command command, SortedMap<Integer, Needs> into) {
+        all = keys;
+        Demand demand = terms.demand();
+        for (int partition : keys.held()) {
+            into.put(partition, keys.firstNeeds());
+            demand = demand.and(partitions.targetIn(partition, command).demand());
+        }
+        terms = terms.with(demand, terms.mayWrite(), false);
+    }
+
+    /// Null unless the attempt holds all partitions.
+    @Nullable
+    AllKeys all() {
+        return all;
+    }
+
+    @Override
+    public SpanRow.Counts counts() {
+        if (all == null) throw AllKeys.missing();
+        return all.sum();
+    }
+
+    @Override
+    public long leaderlessKeyCount() {
+        return Objects.requireNonNull(all).leaderlessCount();
+    }
+
+    /// Takes the page of a listing. The prefixes of its heads are kept, too, as far as there is room.
+    void take(Scan listing, Page page) {
+        List<Page.Row> rows = new ArrayList<>(page.rows().size());
+        for (Page.Row row : page.rows()) {
+            boolean hasHead = row.value().length > 0;
+            if (hasHead && listedBytesLeft > 0 && !held.containsKey(row.key())) takeListed(row);
+            boolean expires = hasHead && Head.decode(row.value(), row.length()).expires();
+            rows.add(expires ? row : new Page.Row(row.key(), NO_BYTES, row.length()));
+        }
+        fetched.add(listing, new Page(rows, page.next()));
+    }
+
+    private void takeListed(Page.Row row) {
+        int partition;
+        try {
+            partition = place(Key.bytesOfHead(row.key().bytes()));
+        } catch (Refusal _) {
+            return; // its table is being dropped, which matters only if the run uses the key
+        }
+        listedBytesLeft -= TxnLimits.weightOf(row.key());
+        held.put(row.key(), new Held(partition));
+        take(partition, row.key(), row);
+    }
+
     // ---- Reads ----
 
     /// Sets the key whose partition keeps the token.
@@ -226,6 +292,8 @@ final class RemoteRows implements Span {
     private int place(byte[] key) {
         Target its = partitions.targetOf(key);
         if (PartitionId.of(its.number()).isLeaderless()) throw new Refusal(TxnLimits.leaderless(its.tables()));
+        if (all != null && !all.holds(its.number()))
+            throw new Refusal("TRYAGAIN the keys have moved to another table: nothing was done");
         terms = terms.and(its);
         return its.number();
     }
@@ -254,6 +322,10 @@ final class RemoteRows implements Span {
     void take(Needs needs, TxnMessage.Shown shown) {
         int partition = shown.header().partition();
         time = Math.max(time, shown.time());
+        if (all != null && shown.counts().isPresent()) {
+            all.take(partition, shown.counts().get());
+            fetched.add(DatabaseCounts.ROW, all.sum().others().encode());
+        }
         Iterator<Page.@Nullable Row> rows = shown.rows().iterator();
         for (RowKey row : needs.prefixes()) take(partition, row, rows.next());
         for (RowKey row : needs.rows()) take(partition, row, rows.next());
@@ -322,20 +394,26 @@ final class RemoteRows implements Span {
     // ---- Writes ----
 
     /// The writes of a run, by partition. Elements of a collection that the run has both made and deleted are left out.
+    ///
+    /// @throws Refusal as [#need(RowKey, boolean, SortedMap)], for a key that is written after a flush
     SortedMap<Integer, Share> shares(Transaction transaction) {
         SortedMap<Integer, Share> shares = new TreeMap<>();
         if (transaction.isReadOnly()) return shares;
-        List<WriteSet.Change> changes = transaction.writeSet().changes();
+        List<WriteSet.Change> ranges = new ArrayList<>(0);
+        List<WriteSet.Change.OfRow> changes = new ArrayList<>();
+        for (WriteSet.Change change : transaction.writeSet().changes()) {
+            if (change instanceof WriteSet.Change.OfRow row) changes.add(row);
+            else ranges.add(change);
+        }
         SortedMap<Integer, Gathered> gathered = new TreeMap<>();
         Map<Long, Generation> made = new TreeMap<>();
-        for (WriteSet.Change change : changes) {
-            var row = (WriteSet.Change.OfRow) change;
-            if (row.key().kind() == RowKey.HEAD_SPACE) count(row, gathered, made);
+        if (!ranges.isEmpty()) flush(transaction, ranges, gathered);
+        for (WriteSet.Change.OfRow row : changes) {
+            if (row.key().kind() == RowKey.HEAD_SPACE) count(row, transaction.hasFlushed(row.key()), gathered, made);
         }
         LongFunction<@Nullable Generation> real = standIn ->
                 standIn >= firstNewGeneration() ? made.get(standIn) : generations.get((int) (standIn - base - 1));
-        for (WriteSet.Change change : changes) {
-            var row = (WriteSet.Change.OfRow) change;
+        for (WriteSet.Change.OfRow row : changes) {
             int partition = partitionOf(row.key(), real);
             if (partition < 0) continue;
             gathered.computeIfAbsent(partition, _ -> new Gathered())
@@ -346,7 +424,7 @@ final class RemoteRows implements Span {
                                     Objects.requireNonNull(real.apply(standIn)).real()));
         }
         // A record without changes makes the reply wait for the replicas.
-        if (changes.isEmpty() && first >= 0) gathered.put(first, new Gathered());
+        if (changes.isEmpty() && first >= 0) gathered.putIfAbsent(first, new Gathered());
         List<RowForm> forms = transaction.hasForms()
                 ? Arrays.stream(RowForm.values()).filter(transaction::has).toList()
                 : List.of();
@@ -360,16 +438,40 @@ final class RemoteRows implements Span {
         return shares;
     }
 
+    /// Begins the writes of each partition that has keys in the flushed databases with the deletion of these.
+    private void flush(Transaction transaction, List<WriteSet.Change> ranges, SortedMap<Integer, Gathered> gathered) {
+        Objects.requireNonNull(all).counts().forEach((partition, before) -> {
+            SpanRow.Counts left = before;
+            for (int database = 0; database < RowKey.DATABASES_MAX; database++)
+                if (transaction.hasFlushed(Key.headsFrom(database, 0))) left = left.without(database);
+            if (left.keys() == before.keys()) return;
+            SpanRow.Counts change = left.plus(before.negated());
+            var share = new Gathered();
+            share.changes.addAll(ranges);
+            share.keyCountChange = change.keys();
+            share.expiringCountChange = change.expiring();
+            share.counts = change.others();
+            gathered.put(partition, share);
+        });
+    }
+
     /// Counts the change of a head for its partition, which also gets the head's generation if that is new.
     private void count(
-            WriteSet.Change.OfRow change, SortedMap<Integer, Gathered> gathered, Map<Long, Generation> made) {
-        Held its = Objects.requireNonNull(held.get(change.key()));
+            WriteSet.Change.OfRow change,
+            boolean isFlushed,
+            SortedMap<Integer, Gathered> gathered,
+            Map<Long, Generation> made) {
+        // A key that is written after a flush was never read.
+        Held its = isFlushed
+                ? held.computeIfAbsent(change.key(), row -> new Held(place(Key.bytesOfHead(row.bytes()))))
+                : Objects.requireNonNull(held.get(change.key()));
         Gathered share = gathered.computeIfAbsent(its.partition, _ -> new Gathered());
         Head head = change instanceof WriteSet.Change.Put put ? Head.decode(put.value()) : null;
-        share.keyCountChange += (head != null ? 1 : 0) - (its.head != null ? 1 : 0);
+        Head former = isFlushed ? null : its.head;
+        share.keyCountChange += (head != null ? 1 : 0) - (former != null ? 1 : 0);
         share.expiringCountChange +=
-                (head != null && head.expires() ? 1 : 0) - (its.head != null && its.head.expires() ? 1 : 0);
-        share.counts = share.counts.plus(change.key().database(), its.head, head);
+                (head != null && head.expires() ? 1 : 0) - (former != null && former.expires() ? 1 : 0);
+        share.counts = share.counts.plus(change.key().database(), former, head);
         if (head != null && head.generation() >= firstNewGeneration())
             made.put(head.generation(), new Generation(its.partition, ++share.newCount));
     }

@@ -7,6 +7,8 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.keyspace.HeadFilter;
+import io.quorate.core.command.keyspace.Keyspace;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.shard.multi.MultiState;
@@ -24,6 +26,8 @@ import io.quorate.core.shard.session.CausalRequests;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.NotResidentException;
+import io.quorate.core.store.Page;
+import io.quorate.core.store.RowGate;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
 import io.quorate.core.store.Transaction;
@@ -46,6 +50,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -97,6 +102,9 @@ final class SpanningRequest implements RowSource {
     /// True once an attempt has found no room. Later ones wait for it here, because they make the leaders read much.
     private boolean isLarge;
 
+    /// True if the request is about all keys, so that each attempt holds whole partitions.
+    private boolean isAboutAll;
+
     private boolean mayWrite;
     private int conflictCount;
     private int reservedCount;
@@ -118,6 +126,7 @@ final class SpanningRequest implements RowSource {
         for (Invocation part : MultiState.partsOf(request)) {
             for (Key key : part.keys()) know(key.head(), part.command().readsValues());
             for (RowKey row : part.options().rows()) know(row, true);
+            isAboutAll |= Keyspace.maySpan(part.command());
         }
         if (!request.isExec()) return;
         for (RowKey row : request.options().rows()) know(row, true);
@@ -205,7 +214,8 @@ final class SpanningRequest implements RowSource {
         if (request.sharing() != null) begun.share();
         attempt = begun;
         rows = its;
-        read(wanted -> {
+        read(this::goOn, wanted -> {
+            if (isAboutAll) its.needAll(owner.allKeys(request), request.command(), wanted);
             List<byte[]> keys = request.options().prefixes().isEmpty()
                     ? List.of()
                     : request.options().withKeys(MultiState.keysOf(request));
@@ -232,14 +242,72 @@ final class SpanningRequest implements RowSource {
         RemoteRows its = Objects.requireNonNull(rows);
         NotResidentException missing = its.lookups().plan(missed, build != null);
         next = () -> then.accept(null);
-        read(wanted -> {
+        if (its.all() == null && missing.rows().contains(RowGate.ALL_KEYS)) {
+            isAboutAll = true; // a hold cannot grow to the whole partition
+            release();
+            shard.env().schedule(0, this::goOn);
+            return;
+        }
+        read(() -> fetchOfAll(its, missing), wanted -> {
             if (build == null) its.missed(missing, wanted);
-            for (RowKey row : new LinkedHashSet<>(missing.rows())) need(its, row, true, wanted);
+            for (RowKey row : new LinkedHashSet<>(missing.rows()))
+                if (!row.equals(RowGate.ALL_KEYS)) need(its, row, true, wanted);
             for (Scan scan : new LinkedHashSet<>(missing.scans())) {
                 if (scan.isPrefixOfOneRow()) need(its, scan.from(), false, wanted);
-                else its.need(scan, wanted);
+                else if (!isListing(scan)) its.need(scan, wanted);
             }
         });
+    }
+
+    private static boolean isListing(Scan scan) {
+        return scan.filter() instanceof HeadFilter;
+    }
+
+    /// Fetches the first listing that a run has missed, or else the number of leaderless keys, and goes on.
+    private void fetchOfAll(RemoteRows its, NotResidentException missing) {
+        AllKeys all = its.all();
+        Scan listing = missing.scans().stream()
+                .filter(SpanningRequest::isListing)
+                .findFirst()
+                .orElse(null);
+        if (all == null || attempt == null) goOn();
+        else if (listing != null)
+            all.list(listing, new RoundsOf(attempt), page -> {
+                its.take(listing, page);
+                goOn();
+            });
+        else if (missing.rows().contains(RowGate.ALL_KEYS)) all.countLeaderless(new RoundsOf(attempt), this::goOn);
+        else goOn();
+    }
+
+    private final class RoundsOf implements AllKeys.Rounds {
+        private final Attempt its;
+
+        RoundsOf(Attempt its) {
+            this.its = its;
+        }
+
+        @Override
+        public void list(SortedMap<Integer, Needs> wanted, BiConsumer<Integer, Page> pages, Runnable then) {
+            its.read(
+                    wanted,
+                    _ -> false,
+                    (_, shown) -> pages.accept(
+                            shown.header().partition(), shown.pages().getLast()),
+                    then);
+        }
+
+        @Override
+        public boolean isOver() {
+            return !its.equals(attempt);
+        }
+
+        @Override
+        public void fail(String error) {
+            if (isOver()) return;
+            its.abort();
+            failed(new Failure(Why.FINAL, -1, error));
+        }
     }
 
     private void need(RemoteRows its, RowKey row, boolean isWhole, SortedMap<Integer, Needs> wanted) {
@@ -248,7 +316,7 @@ final class SpanningRequest implements RowSource {
     }
 
     /// Reads what a plan asks for, and goes on afterwards.
-    private void read(Consumer<SortedMap<Integer, Needs>> plan) {
+    private void read(Runnable then, Consumer<SortedMap<Integer, Needs>> plan) {
         Attempt now = Objects.requireNonNull(attempt);
         RemoteRows its = Objects.requireNonNull(rows);
         SortedMap<Integer, Needs> wanted = new TreeMap<>();
@@ -264,7 +332,7 @@ final class SpanningRequest implements RowSource {
             return;
         }
         if (wanted.isEmpty()) {
-            shard.env().schedule(0, this::goOn);
+            shard.env().schedule(0, then);
             return;
         }
         if (request.target().isCausal() || its.terms().isCausal()) {
@@ -273,7 +341,7 @@ final class SpanningRequest implements RowSource {
                     partition,
                     (position, isCommitted) -> needs.session().add(new Needs.Seen(position, isCommitted))));
         }
-        now.read(wanted, partition -> conflictCount > 1 || contended.contains(partition), this::take, this::goOn);
+        now.read(wanted, partition -> conflictCount > 1 || contended.contains(partition), this::take, then);
     }
 
     private void take(Needs needs, TxnMessage.Shown shown) {
@@ -425,7 +493,12 @@ final class SpanningRequest implements RowSource {
             release();
             return proceed();
         }
-        SortedMap<Integer, Share> shares = its.shares(execution.transaction());
+        SortedMap<Integer, Share> shares;
+        try {
+            shares = its.shares(execution.transaction());
+        } catch (Refusal refused) {
+            return new Verdict.Refuse(refused.reply());
+        }
         String contradiction = shares.isEmpty() ? null : owner.commitWait().refusal(its.terms(), its.time());
         if (contradiction != null) return new Verdict.Refuse(Reply.error(contradiction));
         if (execution.transaction().mayGrow()
@@ -450,7 +523,10 @@ final class SpanningRequest implements RowSource {
                 parts = now.parts();
                 dropBuild();
                 ending = answer;
-                goOn();
+                AllKeys all = its.all();
+                if (all != null && execution.transaction().hasFlushed(Key.headsFrom(0, 0)))
+                    all.flushLeaderless(this::goOn, this::halfFlushed);
+                else goOn();
             });
             // Readers wait only for the times of their own partition, so nobody may see the writes before.
             if (shares.isEmpty()) commit.run();
@@ -462,6 +538,13 @@ final class SpanningRequest implements RowSource {
     }
 
     // ---- Failures ----
+
+    private void halfFlushed(String error) {
+        attempt = null;
+        ending = () -> new Verdict.Refuse(Reply.error("UNCERTAIN the transaction is applied, but leaderless tables may"
+                + " have kept keys (send FLUSHDB alone): " + error));
+        goOn();
+    }
 
     private void failed(Failure failure) {
         if (next == null) return;

@@ -3,10 +3,13 @@ package io.quorate.core.shard.coordinator;
 import io.quorate.core.command.Continuation;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.keyspace.Keyspace;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.lock.LockCommands;
 import io.quorate.core.log.Position;
 import io.quorate.core.shard.blocking.BlockingRequests;
+import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.PartitionContext;
@@ -60,6 +63,7 @@ public final class SpanningRequests implements Holder {
     private final Function<Request, Verdict> divider;
     private final CommitWait commitWait;
     private final LongScript longScript;
+    private final Forwarding forwarding;
     private final KeyEvents keyEvents;
     private final Backpressure backpressure;
     private final Rows rows;
@@ -76,6 +80,7 @@ public final class SpanningRequests implements Holder {
             BlockingRequests blocking,
             CommitWait commitWait,
             LongScript longScript,
+            Forwarding forwarding,
             Function<Request, Verdict> divider) {
         this.shard = shard;
         this.attempts = attempts;
@@ -83,6 +88,7 @@ public final class SpanningRequests implements Holder {
         this.divider = divider;
         this.commitWait = commitWait;
         this.longScript = longScript;
+        this.forwarding = forwarding;
         backpressure = storage.backpressure();
         keyEvents = storage.keyEvents();
         RowMemory memory = storage.memory();
@@ -102,6 +108,11 @@ public final class SpanningRequests implements Holder {
 
     LongScript longScript() {
         return longScript;
+    }
+
+    AllKeys allKeys(Request request) {
+        return new AllKeys(
+                shard.partitions().map().orElseThrow(), new LeaderlessKeys(forwarding.leaders(), request.connection()));
     }
 
     CommitWait commitWait() {
@@ -129,7 +140,9 @@ public final class SpanningRequests implements Holder {
         if (request.source() == null) {
             for (Invocation part : MultiState.partsOf(request)) {
                 if (LockCommands.changesLock(part.command())) return new Verdict.Refuse(Reply.error(LOCKS));
-                if (part.command().isAboutAllKeys()) {
+                if (part.command().isAboutAllKeys()
+                        && !(Keyspace.maySpan(part.command())
+                                && shard.partitions().hasLevel(FeatureLevel.ONE_REDIS))) {
                     return new Verdict.Refuse(Reply.error(TxnLimits.refusal(
                             "cannot contain '" + part.command().name() + "'")));
                 }

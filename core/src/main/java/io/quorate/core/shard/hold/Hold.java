@@ -1,5 +1,6 @@
 package io.quorate.core.shard.hold;
 
+import io.quorate.core.store.RowGate;
 import io.quorate.core.store.RowKey;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,6 +42,11 @@ public final class Hold {
     /// The rows that are held, or waited for.
     public Set<RowKey> rows() {
         return Collections.unmodifiableSet(rows);
+    }
+
+    /// True if the hold is on all keys, those that do not exist included. It then has no other rows.
+    public boolean isWhole() {
+        return rows.contains(RowGate.ALL_KEYS);
     }
 
     /// True while the last claim is not granted.

@@ -119,12 +119,16 @@ public final class LockTable {
 
     /// True while a [Hold.Kind#FREEZE] is granted.
     public boolean isFrozen() {
+        return whole.owner != null && whole.owner.kind() == Hold.Kind.FREEZE;
+    }
+
+    private boolean isAllExclusive() {
         return LockMode.EXCLUSIVE.isIn(whole.held);
     }
 
     /// True if a hold keeps others from reading or from writing a row, which may be one of those of [RowGate].
     public boolean isHeld(RowKey row, boolean isWrite) {
-        if (isUnknown || isFrozen()) return true;
+        if (isUnknown || isAllExclusive()) return true;
         if (row.space() == RowKey.META_SPACE) {
             if (row.equals(RowGate.ANY_WRITE)) return !LockMode.INTENDS_EXCLUSIVE.fits(whole.held);
             return !(isWrite ? LockMode.EXCLUSIVE : LockMode.SHARED).fits(whole.held);
@@ -152,7 +156,7 @@ public final class LockTable {
         if (isUnknown) return;
         if (rows.contains(RowGate.ALL_KEYS)) join(claim, whole, LockMode.EXCLUSIVE);
         else if (rows.contains(RowGate.ANY_WRITE)) join(claim, whole, LockMode.INTENDS_EXCLUSIVE);
-        else if (isFrozen()) join(claim, whole, LockMode.INTENDS_SHARED);
+        else if (isAllExclusive()) join(claim, whole, LockMode.INTENDS_SHARED);
         for (RowKey row : rows) if (row.space() != RowKey.META_SPACE) join(claim, lockOf(row), LockMode.EXCLUSIVE);
     }
 
@@ -195,23 +199,27 @@ public final class LockTable {
 
     /// Adds locks to a hold that does not wait.
     ///
-    /// @param rows may contain rows that the hold has already
+    /// @param rows may contain rows that the hold has already. Only the first claim may have the row that stands
+    ///     for all keys: a later change of the partition's mode could end in a deadlock
     /// @param mayWait false if the claim may wait only for prepared transactions
     /// @param then runs when a claim that has waited is granted
     public Outcome claim(Hold hold, Collection<RowKey> rows, boolean mayWait, Runnable then) {
         LockMode mode = hold.kind() == Hold.Kind.WRITE ? LockMode.EXCLUSIVE : LockMode.SHARED;
+        if (hold.isWhole()) return Outcome.GRANTED;
+        boolean isFirst = hold.claims.isEmpty();
+        boolean isWhole = isFirst && rows.contains(RowGate.ALL_KEYS);
         LockMode ofWhole = switch (hold.kind()) {
-            case READ -> LockMode.INTENDS_SHARED;
-            case WRITE -> LockMode.INTENDS_EXCLUSIVE;
+            case READ -> isWhole ? mode : LockMode.INTENDS_SHARED;
+            case WRITE -> isWhole ? mode : LockMode.INTENDS_EXCLUSIVE;
             case PAUSE -> LockMode.SHARED;
             case FREEZE -> LockMode.EXCLUSIVE;
         };
-        boolean isFirst = hold.claims.isEmpty();
-        if (!mayWait && (isFirst && !whole.isFreeFor(ofWhole) || hasConflict(hold, rows, mode)))
+        if (!mayWait && (isFirst && !whole.isFreeFor(ofWhole) || !isWhole && hasConflict(hold, rows, mode)))
             return Outcome.CONFLICT;
         var claim = new Claim(hold, then);
         if (isFirst) join(claim, whole, ofWhole);
-        for (RowKey row : rows) if (hold.rows.add(row)) join(claim, lockOf(row), mode);
+        if (isWhole) hold.rows.add(RowGate.ALL_KEYS);
+        else for (RowKey row : rows) if (hold.rows.add(row)) join(claim, lockOf(row), mode);
         if (claim.places.isEmpty()) return Outcome.GRANTED;
         hold.claims.add(claim);
         if (claim.missing > 0) return Outcome.WAITING;

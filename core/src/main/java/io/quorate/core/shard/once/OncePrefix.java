@@ -76,7 +76,9 @@ public record OncePrefix(ShardContext shard, TransactionCommands transactions, A
     @Override
     public Target route(Request request, Target target) {
         if (!MultiState.mayWrite(request)) throw OnceToken.uncovered("it writes nothing");
-        if (target.number() < 0 && !target.spans()) throw OnceToken.uncovered("it names no key");
+        if (target.spans()
+                ? request.options().withKeys(MultiState.keysOf(request)).isEmpty()
+                : target.number() < 0) throw OnceToken.uncovered("it names no key");
         for (byte[] key : MultiState.keysOf(request)) {
             Table table = shard.partitions().tableOf(key);
             if (table.quorum().isPresent()) throw OnceToken.uncovered("table '" + table.name() + "' has no leaders");

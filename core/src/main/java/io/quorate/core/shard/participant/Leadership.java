@@ -79,12 +79,15 @@ final class Leadership {
         WriteSet writes = share.writes();
         List<WriteSet.Change> changes = new ArrayList<>(writes.changes().size() + 2);
         changes.addAll(writes.changes());
-        if (!share.counts().equals(DatabaseCounts.NONE)) {
+        boolean isChanged = !share.counts().equals(DatabaseCounts.NONE);
+        if (isChanged || share.flushes()) {
             DatabaseCounts now = transaction
                     .row(DatabaseCounts.ROW)
                     .map(DatabaseCounts::decode)
                     .orElse(DatabaseCounts.NONE);
-            changes.add(now.plus(share.counts()).row());
+            // A flush may delete the row, although it leaves the numbers as they were.
+            if (isChanged || !now.equals(DatabaseCounts.NONE))
+                changes.add(now.plus(share.counts()).row());
         }
         if (own != null) changes.add(own);
         return new WriteSet(lastTime, writes.keyCountChange(), writes.expiringCountChange(), changes);

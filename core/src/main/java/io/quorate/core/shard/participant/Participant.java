@@ -12,7 +12,10 @@ import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowForm;
+import io.quorate.core.store.RowGate;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.store.Scan;
+import io.quorate.core.store.SpanRow;
 import io.quorate.core.store.TooLargeException;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.store.TransactionRows;
@@ -27,12 +30,15 @@ import io.quorate.core.txn.TxnId;
 import io.quorate.core.txn.TxnMessage;
 import io.quorate.core.txn.TxnMessage.Header;
 import io.quorate.core.txn.TxnMessage.Why;
+import io.quorate.core.txn.Whole;
 import io.quorate.core.wire.ByteSink;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -163,11 +169,13 @@ final class Participant {
         branch.patienceNanos = read.patienceMillis() * 1_000_000L;
         if (!branch.isOpen() || branch.hold.isWaiting()) return;
         List<RowKey> held = read.needs().held();
-        switch (leader.locks().claim(branch.hold, held, read.mayWait(), again)) {
+        boolean isWhole = read.needs().whole().isPresent() && leader.holds(Rule.ALL_KEYS_ARE_HELD);
+        switch (leader.locks().claim(branch.hold, isWhole ? List.of(RowGate.ALL_KEYS) : held, read.mayWait(), again)) {
             case CONFLICT ->
                 throw new Refusing(Why.CONFLICT, "TRYAGAIN other transactions hold the keys: nothing was done");
             case WAITING -> {}
             case GRANTED -> {
+                if (isFirst) read.needs().whole().ifPresent(whole -> WholeReads.requireLayout(leader, whole));
                 BuildSteps.handOver(leader, branch, read.needs().watches());
                 check(held, read.needs().session(), read.kind() == Hold.Kind.WRITE);
                 show(read, branch, partition.beginHolding(fetched));
@@ -218,6 +226,10 @@ final class Participant {
         Needs needs = read.needs();
         List<Page.@Nullable Row> rows = HeldReads.rows(transaction, needs);
         List<Page> pages = HeldReads.pages(transaction, needs.scans());
+        Optional<Scan> listing = needs.whole().flatMap(Whole::listing);
+        listing.ifPresent(scan -> pages.add(WholeReads.page(leader, transaction, scan)));
+        Optional<SpanRow.Counts> counts =
+                needs.whole().filter(_ -> listing.isEmpty()).map(_ -> transaction.counts());
         long bytes = TxnMessage.Shown.bytesOf(rows);
         for (Page page : pages) bytes += TxnMessage.Shown.bytesOf(page.rows());
         if (bytes > transaction.readBytesMax()) throw TooLargeException.read(transaction.readBytesMax());
@@ -231,8 +243,8 @@ final class Participant {
                     && !leader.shard.reservations().isIntact(watch.head(), watch.token());
         if (isWatchBroken) transaction.seeAll();
         branch.seen = Math.max(branch.seen, transaction.seenLsn());
-        leader.answer(
-                new TxnMessage.Shown(read.header(), branch.grant, branch.hold.time(), rows, pages, isWatchBroken));
+        leader.answer(new TxnMessage.Shown(
+                read.header(), branch.grant, branch.hold.time(), rows, pages, isWatchBroken, counts));
     }
 
     private void release(TxnMessage.Release release, Branch branch) {
@@ -261,7 +273,7 @@ final class Participant {
     private void prepare(TxnMessage.Prepare prepare, Branch branch, Fetched fetched) {
         if (branch.isOpen()) {
             long time = partition.beginHolding(fetched).time();
-            Share share = admitted(prepare.share()).withGenerations(time);
+            Share share = admitted(branch, prepare.share()).withGenerations(time);
             var intent = new Intent(
                     branch.id,
                     prepare.home(),
@@ -282,6 +294,19 @@ final class Participant {
                     leader.append(new WriteSet(time + prepare.share().newCount(), 0, 0, List.of(put))));
         }
         answerWhenCommitted(prepare.header(), branch.offset, Ack.MAJORITY, Why.BROKEN, Rule.DECIDE_AFTER_INTENTS);
+    }
+
+    /// Checks the keys that a hold on the whole partition writes: a listing has shown them without a check.
+    private Share admitted(Branch branch, Share share) {
+        if (share.flushes()) WholeReads.requireOpenTable(leader);
+        if (!branch.hold.isWhole()) return admitted(share);
+        List<RowKey> heads = new ArrayList<>();
+        for (WriteSet.Change change : share.writes().changes()) {
+            if (change instanceof WriteSet.Change.OfRow row && row.key().kind() == RowKey.HEAD_SPACE)
+                heads.add(row.key());
+        }
+        check(heads, List.of(), true);
+        return admitted(share);
     }
 
     private Share admitted(Share share) {
@@ -312,7 +337,7 @@ final class Participant {
             return;
         }
         Transaction transaction = partition.beginHolding(fetched);
-        Share share = admitted(decide.share()).withGenerations(transaction.time());
+        Share share = admitted(branch, decide.share()).withGenerations(transaction.time());
         var decision = new Decision(branch.id, decide.participants());
         WriteSet.Change.Put row = decision.participants().isEmpty() ? null : decisions.rowOf(decision);
         branch.offset = leader.append(Leadership.applying(

@@ -80,6 +80,9 @@ public final class Participants implements PartitionObserver {
     /// for certain. Any other grant that is gone may have been used by a copy of the same message.
     private final Set<GrantOf> aborted = new LinkedHashSet<>();
 
+    /// The reads that wait for the disk.
+    private final Set<TxnMessage.Header> fetching = new LinkedHashSet<>();
+
     public Participants(Surroundings shard, TxnNetwork network) {
         this.shard = shard;
         this.network = network;
@@ -183,7 +186,12 @@ public final class Participants implements PartitionObserver {
     public void receive(TxnMessage.ToLeader message) {
         if (message instanceof TxnMessage.Release release)
             interests.add(release, shard.env().monotonicNanos());
-        handle(led.get(message.header().partition()), message);
+        // A copy of a question whose rows are being fetched would only fetch them again.
+        boolean isCopy = message instanceof TxnMessage.Read && fetching.contains(message.header());
+        TxnMessage.Header header = message.header();
+        handle(
+                led.get(header.partition()),
+                isCopy ? new TxnMessage.Renew(TxnMessage.Header.of(header.id(), header.partition())) : message);
     }
 
     /// @param participant the one that has first got the message: a later reign does not go on with it
@@ -197,11 +205,20 @@ public final class Participants implements PartitionObserver {
                 participant,
                 new Fetches.Reader(),
                 fetched -> {
+                    if (!fetching.isEmpty()) fetching.remove(message.header());
                     requireReady(participant, needsLog);
                     if (message instanceof TxnMessage.Read read && read.isShared()) refuseIfAwaited(read);
-                    participant.handle(message, fetched, () -> handle(participant, message));
+                    try {
+                        participant.handle(message, fetched, () -> handle(participant, message));
+                    } catch (NotResidentException missing) {
+                        if (message instanceof TxnMessage.Read) fetching.add(message.header());
+                        throw missing;
+                    }
                 },
-                (why, error) -> refuse(participant, message, why, error));
+                (why, error) -> {
+                    fetching.remove(message.header());
+                    refuse(participant, message, why, error);
+                });
     }
 
     /// Refuses a shared transaction if a client waits for data in one of its keys. That client has to be served between

@@ -9,6 +9,7 @@ import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.shard.partition.Fetches;
 import io.quorate.core.shard.partition.PartitionLog.Acknowledged;
 import io.quorate.core.shard.request.PendingReply;
@@ -17,6 +18,7 @@ import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.Shortcut;
 import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.RowGate;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.table.Ack;
 import java.nio.charset.StandardCharsets;
@@ -172,19 +174,23 @@ public record TransactionListing(ShardContext shard, Participants participants) 
             return "its coordinator " + shard.partitions().nameOf(branch.id.node());
         return "the keys of "
                 + participant.branches().stream()
-                        .filter(other ->
-                                !other.hold.isWaiting() && !Collections.disjoint(other.hold.rows(), branch.hold.rows()))
+                        .filter(other -> !other.hold.isWaiting() && shareRows(other.hold, branch.hold))
                         .map(other -> other.id.toString())
                         .findFirst()
                         .orElse("earlier requests");
     }
 
+    private static boolean shareRows(Hold one, Hold other) {
+        if (one.isWhole() || other.isWhole()) return !one.rows().isEmpty();
+        return !Collections.disjoint(one.rows(), other.rows());
+    }
+
     private static Reply entry(
             String id, int partition, String state, long ageNanos, String waitsFor, Collection<RowKey> rows) {
         List<byte[]> keys = rows.stream()
-                .filter(row -> row.kind() == RowKey.HEAD_SPACE)
+                .filter(row -> row.kind() == RowKey.HEAD_SPACE || row.equals(RowGate.ALL_KEYS))
                 .limit(KEYS_MAX)
-                .map(row -> Key.bytesOfHead(row.bytes()))
+                .map(row -> row.equals(RowGate.ALL_KEYS) ? new byte[] {'*'} : Key.bytesOfHead(row.bytes()))
                 .toList();
         return new Reply.Pairs(List.of(
                 Reply.bulk("id"), Reply.bulk(id),

@@ -99,8 +99,7 @@ public final class Ownership {
     }
 
     /// As [Transaction#owning] takes it.
-    @Nullable
-    Predicate<byte[]> filter() {
+    public @Nullable Predicate<byte[]> filter() {
         return isClean() || !parts.rules().hold(Rule.STRAYS_ARE_HIDDEN) ? null : this::owns;
     }
 

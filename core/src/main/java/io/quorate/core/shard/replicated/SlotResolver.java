@@ -7,6 +7,7 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Levels;
 import io.quorate.core.command.Refusal;
+import io.quorate.core.command.keyspace.Keyspace;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.feature.Feature;
 import io.quorate.core.identity.FeatureLevel;
@@ -54,6 +55,9 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
             return partitions.nowhere(); // refused anyway
         List<byte[]> keys = request.options().withKeys(MultiState.keysOf(request));
         boolean mayWrite = MultiState.mayWrite(request);
+        boolean spansAll = spansAll(request);
+        if (keys.isEmpty() && spansAll)
+            return partitions.several(partitions.nowhere().with(SlotPartitions.NONE, mayWrite, false));
         if (keys.isEmpty()) {
             Target target = isExec ? targetOfQueue(request) : targetWithoutKeys(command);
             // A script, alone or in a transaction, may use keys that it does not name.
@@ -63,12 +67,11 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
             partitions.require(Feature.SESSIONS);
             return target.causal();
         }
-        if (isExec) refuseAllKeysOfSome(request);
         int slot = HashSlot.of(keys.getFirst());
         Table first = map.tableOf(keys.getFirst());
         int number = map.partitionOf(first, keys.getFirst(), slot);
         boolean maySpan = connection.kind() == Connection.Kind.PLAIN && map.hasTransactions();
-        boolean spans = maySpan && first.quorum().isEmpty() && formsKeysElsewhere(request, number);
+        boolean spans = spansAll || maySpan && first.quorum().isEmpty() && formsKeysElsewhere(request, number);
         List<Command.Pattern> patterns = spans ? List.of() : command.patternsOf(request.arguments());
         if (!patterns.isEmpty()) keys = withPatterns(keys, patterns, number, slot);
         if (first.quorum().isPresent()) return leaderless(request, first, keys, mayWrite);
@@ -240,10 +243,8 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
     /// The target of a command that names no key. In a transaction it may be about all keys if these lie in one
     /// partition.
     private Target targetWithoutKeys(Command command) {
-        if (command.isAboutAllKeys()) {
-            refuseAllKeysOfSome(command);
+        if (command.isAboutAllKeys())
             return partitions.targetIn(map.partitions().getFirst().partition(), command);
-        }
         // A script may use keys that it does not name, if one partition has all of them. Any other command that should
         // name keys has wrong arguments: its run will say so.
         return command.keys().isEmpty()
@@ -255,7 +256,6 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
 
     /// The target of a transaction that names no key.
     private Target targetOfQueue(Request request) {
-        refuseAllKeysOfSome(request);
         boolean usesKeys = MultiState.partsOf(request).stream()
                 .map(Invocation::command)
                 .anyMatch(queued -> queued.isAboutAllKeys() || !queued.keys().isEmpty());
@@ -265,19 +265,31 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
         return target.with(target.demand(), MultiState.mayWrite(request), false);
     }
 
-    private void refuseAllKeysOfSome(Request exec) {
-        for (Invocation part : MultiState.partsOf(exec)) {
-            if (part.command().isAboutAllKeys()) refuseAllKeysOfSome(part.command());
-        }
+    /// True if a request is about all keys, and these lie in several partitions.
+    ///
+    /// @throws Refusal if no transaction over all of them can carry it out
+    private boolean spansAll(Request request) {
+        if (!request.isExec()) return spansAll(request.command(), request.connection());
+        boolean spans = false;
+        for (Invocation part : MultiState.partsOf(request)) spans |= spansAll(part.command(), request.connection());
+        return spans;
     }
 
-    private void refuseAllKeysOfSome(Command command) {
-        if (map.partitions().size() == 1 && wholeDefault().isPresent()) return;
+    private boolean spansAll(Command command, Connection connection) {
+        if (!command.isAboutAllKeys()
+                || map.partitions().size() == 1 && wholeDefault().isPresent()) return false;
+        if (connection.kind() == Connection.Kind.PLAIN
+                && map.hasTransactions()
+                && map.hasLevel(FeatureLevel.ONE_REDIS)
+                && Keyspace.maySpan(command)) return true;
+        String step = Keyspace.maySpan(command)
+                ? " (use the plain port; after an upgrade, run `quorate upgrade finish`)"
+                : "";
         String all = "ERR '" + command.name() + "' is about the keys of all partitions, and so ";
         throw new Refusal(
                 command.apart().isPresent()
-                        ? all + "cannot be part of a transaction"
-                        : all + "needs them to be one: give all tables partition=one, and the same n and zones");
+                        ? all + "cannot be part of a transaction" + step
+                        : all + "needs them to be one: give all tables partition=one, and the same n and zones" + step);
     }
 
     /// The partition that has all keys of the table `default`; empty if several have them.

@@ -59,7 +59,7 @@ final class KeyCount implements PartitionObserver {
     Reply of(Execution execution) {
         if (!mayHaveParts(execution.partition()))
             return Reply.integer(execution.transaction().keyCount(execution.database()));
-        if (!execution.mayContinue()) return atOnce(execution);
+        if (!execution.mayContinue() || execution.transaction().spansPartitions()) return atOnce(execution);
         if (version != partitions.version()) forget(_ -> true);
         version = partitions.version();
         var place = new Place(execution.partition(), execution.database());

@@ -9,9 +9,11 @@ import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.HashSlot;
+import io.quorate.core.partition.KeyHash;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.Table;
+import io.quorate.core.wire.ByteSink;
 import java.util.List;
 import java.util.Optional;
 
@@ -55,6 +57,16 @@ public interface SlotMap {
     /// The highest [#spanVersion].
     default long spansIndex() {
         return 0;
+    }
+
+    /// A digest of all partitions and the versions of their spans. It is the same on nodes that know the same ones.
+    default long layoutDigest() {
+        var sink = new ByteSink(Long.BYTES);
+        for (Layout.Area area : partitions()) {
+            sink.putVarint(area.partition());
+            sink.putVarint(spanVersion(area.partition()));
+        }
+        return KeyHash.of(sink.toByteArray());
     }
 
     /// A map that stays as this one is now.

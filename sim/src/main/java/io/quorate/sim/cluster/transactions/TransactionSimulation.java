@@ -45,6 +45,8 @@ public final class TransactionSimulation {
         tests.put(Rule.CHANGE_RESTARTS_BUILD, "SpanningBuildStoryTest.aFlushOnEitherSideRestartsTheBuild");
         tests.put(Rule.WRITER_AWAITS_BUILD, "SpanningBuildStoryTest.aBuildEndsBesideASteadyWriter");
         tests.put(Rule.WAITERS_TAKE_TURNS, "TurnStoryTest.aStoryFailsWithoutItsRule");
+        tests.put(Rule.ALL_KEYS_ARE_HELD, "WholeHoldStoryTest.noKeyAppearsUnderATransaction");
+        tests.put(Rule.WHOLE_HOLDS_SHARE_LAYOUT, "WholeHoldStoryTest.aNodeThatMissesAPartitionCountsNothing");
         tests.put(Rule.CUT_PAUSES_ALL, "TransactionStoryTest.aCutHasNoEffectWithoutItsCause");
         tests.put(Rule.REPLY_AWAITS_STAMP, "CommitWaitStoryTest.aLaterWriteHasTheHigherStamp");
         tests.put(
