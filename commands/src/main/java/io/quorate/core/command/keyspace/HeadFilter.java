@@ -51,9 +51,9 @@ public record HeadFilter(Glob glob, int type, int keptCountMax) implements Scan.
         return new Course.Part(partition, request);
     }
 
-    /// The keys of any type that match a pattern.
-    public static HeadFilter of(Glob glob) {
-        return new HeadFilter(glob, ANY_TYPE);
+    /// The keys of any type that match a pattern, for pages that end after so many of them.
+    public static HeadFilter of(Glob glob, int keptCountMax) {
+        return new HeadFilter(glob, ANY_TYPE, keptCountMax);
     }
 
     @Override

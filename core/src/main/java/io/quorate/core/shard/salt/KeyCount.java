@@ -37,7 +37,13 @@ final class KeyCount implements PartitionObserver {
     /// Memory of a remembered part beside its key.
     private static final int ENTRY_BYTES = 96;
 
-    private static final HeadFilter PARTS = HeadFilter.of(new Glob(KeySpan.bytes("?*\0{????}")));
+    /// Most parts that one run finds at once: as many keys as `KEYS` lists there at most, in some 50 MB.
+    private static final int AT_ONCE_MAX = 1 << 19;
+
+    /// Memory of a part that is found at once, with room for other requests.
+    private static final int FOUND_BYTES = 256;
+
+    private static final Glob PARTS = new Glob(KeySpan.bytes("?*\0{????}"));
 
     private record Place(int partition, int database) {}
 
@@ -78,8 +84,15 @@ final class KeyCount implements PartitionObserver {
     /// Inside `MULTI` or a script, whose own writes count.
     private Reply atOnce(Execution execution) {
         int database = execution.database();
-        var all = new Scan(Key.headsFrom(database, 0), Key.headsFrom(database, Key.PLACES), Scan.UNBOUNDED, PARTS);
-        long partCount = execution.transaction().scanWithHidden(all).rows().stream()
+        int countMax = Math.clamp(execution.transaction().readBytesMax() / FOUND_BYTES, PAGE_ROWS, AT_ONCE_MAX);
+        HeadFilter filter = HeadFilter.of(PARTS, countMax + 1);
+        var all = new Scan(Key.headsFrom(database, 0), Key.headsFrom(database, Key.PLACES), Scan.UNBOUNDED, filter);
+        Page page = execution.transaction().scanWithHidden(all);
+        if (page.next().isPresent()) {
+            throw new Refusal("ERR DBSIZE inside MULTI or a script passes over at most " + countMax
+                    + " parts of salted keys: use it outside");
+        }
+        long partCount = page.rows().stream()
                 .filter(row -> isPartIn(execution.partition(), row.key()))
                 .count();
         return Reply.integer(execution.transaction().keyCount(database) - partCount);
@@ -208,7 +221,11 @@ final class KeyCount implements PartitionObserver {
             if (from == null) return Reply.integer(execution.transaction().keyCount(place.database()) - count);
             Page page = execution
                     .transaction()
-                    .scanWithHidden(new Scan(from, Key.headsFrom(place.database(), Key.PLACES), PAGE_ROWS, PARTS));
+                    .scanWithHidden(new Scan(
+                            from,
+                            Key.headsFrom(place.database(), Key.PLACES),
+                            PAGE_ROWS,
+                            HeadFilter.of(PARTS, Scan.UNBOUNDED)));
             execution.effect(() -> {
                 for (Page.Row row : page.rows()) if (isPartIn(place.partition(), row.key())) add(row.key());
                 next = page.next().orElse(null);

@@ -66,6 +66,18 @@ class SaltStoryTest {
     }
 
     @Test
+    void transactionsAndScriptsSeeNoParts() {
+        StoryClient client = clients().getFirst();
+        client.ask("INCR s:c");
+        assertThat(client.ask("MULTI", "KEYS *", "RANDOMKEY", "SCAN 0 COUNT 100", "SADD s:set a b c", "DBSIZE", "EXEC"))
+                .isEqualTo("[[s:c], s:c, [0, [s:c]], :3, :2]");
+        assertThat(client.ask("EVAL DEL~K1\nDBSIZE 1 s:c")).isEqualTo(":1");
+        assertThat(client.ask("MULTI", "FLUSHDB", "INCR s:d", "DBSIZE", "KEYS *", "EXEC"))
+                .endsWith(":1, :1, [s:d]]");
+        assertThat(client.ask("DBSIZE")).isEqualTo(":1");
+    }
+
+    @Test
     void sortReadsSaltedKeysAsAnyOthers() {
         List<StoryClient> clients = clients();
         clients.getFirst()
