@@ -3,10 +3,9 @@ package io.quorate.core.shard;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.request.Request;
-import io.quorate.core.shard.request.Run;
 import io.quorate.core.shard.request.Verdict;
 
-/// The stage *commit*: checks the room in the tables of a run, and has the request's [Run] commit it.
+/// The stage *commit*: checks the room in the tables of a run, and has the request's `Run` commit it.
 record Committer(Features features, Responder responder) {
     /// Commits a run and has it answered. A run that finds no room yet is dropped, and the request waits.
     Verdict commit(Request request, Execution execution, Reply reply, long beganNanos) {

@@ -2,12 +2,11 @@ package io.quorate.core.shard;
 
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reply;
-import io.quorate.core.shard.coordinator.SpanningRequests;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.Run;
 import io.quorate.core.shard.request.Verdict;
 
-/// Runs a request as a transaction over several partitions, which this shard coordinates: see [SpanningRequests].
+/// Runs a request as a transaction over several partitions, which this shard coordinates: see `SpanningRequests`.
 record DistributedRun(Features features, Responder responder) implements Run {
     @Override
     public Verdict begin(Request request) {
