@@ -45,7 +45,10 @@ public enum MessageKind {
     /// The states of full disks.
     DISKS(147),
     /// The places of pops that wait for keys of several partitions.
-    TURNS(148);
+    TURNS(148),
+
+    /// The idle times of keys.
+    IDLE_TIMES(149);
 
     /// The lowest code of a service.
     public static final int FIRST_CODE = 130;

@@ -6,6 +6,7 @@ import io.quorate.core.time.HybridTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,16 @@ public final class Transaction extends RowTransaction {
     private long expiredFieldCount;
     private boolean hasMetExpired;
     private boolean mayGrow;
+    private boolean heedsQuotas;
+    private List<Transfer> transfers = List.of();
+
+    /// True while a command runs whose lookups count as uses.
+    private boolean isUsing;
+
+    /// The newest use, which [#keyUses] lacks, so that a command on one key allocates nothing; 0 if there is none.
+    private int lastUse;
+
+    private @Nullable KeyUses keyUses;
 
     /// The writes that have deleted keys past their deadlines.
     private long expiryWriteCount;
@@ -209,6 +220,7 @@ public final class Transaction extends RowTransaction {
     /// The head of a key; null if the key does not exist or is past its deadline.
     public @Nullable Head head(Key key) {
         Head head = decoded(value(key.head()));
+        if (head != null) use(key);
         if (head == null || !isPast(head)) return head;
         deletePast(key, head);
         return null;
@@ -220,6 +232,7 @@ public final class Transaction extends RowTransaction {
     /// @return a head, possibly without the bytes of the value
     public @Nullable Head headPrefix(Key key) {
         Head prefix = storedPrefix(key);
+        if (prefix != null) use(key);
         if (prefix == null || !isPast(prefix)) return prefix;
         deletePast(key, prefix);
         return null;
@@ -288,6 +301,7 @@ public final class Transaction extends RowTransaction {
 
     private void put(Key key, @Nullable Head former, Head head) {
         pass(key.head(), true);
+        use(key);
         boolean wasPast = former != null && isPast(former);
         if (wasPast) expiredCount++; // the former key has expired; this is a new key
         if (!events.isOff() && shown.test(key.bytes())) {
@@ -339,9 +353,61 @@ public final class Transaction extends RowTransaction {
         delete(key, head);
     }
 
+    /// Sets whether the next lookups and writes count as uses of their keys.
+    public void countUses(boolean counts) {
+        isUsing = counts;
+    }
+
+    private void use(Key key) {
+        int hash = key.head().hashCode();
+        if (!isUsing || hash == lastUse) return;
+        if (lastUse != 0) keyUses();
+        lastUse = hash;
+    }
+
+    /// The uses so far.
+    public KeyUses keyUses() {
+        if (keyUses == null) keyUses = new KeyUses();
+        if (lastUse != 0) keyUses.add(lastUse);
+        lastUse = 0;
+        return keyUses;
+    }
+
+    /// Visits the used keys, as [KeyUses] knows them.
+    public void forEachUse(IntConsumer action) {
+        if (keyUses != null) keyUses.forEach(action);
+        if (lastUse != 0) action.accept(lastUse);
+    }
+
+    /// The keys whose idle times were asked for and not known.
+    public List<Integer> unknownIdleTimes() {
+        return keyUses == null ? List.of() : keyUses.unknown();
+    }
+
+    /// Data that goes from one key to another, and so perhaps to another table.
+    public record Transfer(Key from, Key to) {}
+
+    /// Notes a transfer that a full table must refuse, unless both keys are its own.
+    public void transfer(Key from, Key to) {
+        if (transfers.isEmpty()) transfers = new ArrayList<>();
+        transfers.add(new Transfer(from, to));
+    }
+
+    public List<Transfer> transfers() {
+        return transfers;
+    }
+
     /// Notes that a command runs which may add data.
-    public void expectGrowth() {
+    ///
+    /// @param isBound false if the command may also add to a full table
+    public void expectGrowth(boolean isBound) {
         mayGrow = true;
+        heedsQuotas |= isBound;
+    }
+
+    /// True if the transaction has a command that a full table refuses.
+    public boolean heedsQuotas() {
+        return heedsQuotas;
     }
 
     /// True if one of the transaction's commands may add data.

@@ -152,14 +152,24 @@ public record Command(
     ///
     /// @throws Refusal to reply with an error
     public Reply run(Execution execution) {
-        if (is(Flag.DENYOOM)) execution.transaction().expectGrowth();
+        begin(execution);
         if (execution.transaction().events().isOff()) return body.execute(execution);
         return run(execution, () -> body.execute(execution));
     }
 
+    private void begin(Execution execution) {
+        if (is(Flag.DENYOOM)) execution.transaction().expectGrowth(execution.heedsQuotas());
+        execution.transaction().countUses(usesKeys());
+    }
+
+    /// True if the command counts as a use of its keys, for eviction and idle times.
+    public boolean usesKeys() {
+        return !keys.isEmpty() && CommandNames.isUse(number);
+    }
+
     /// As [#run(Execution)], for a piece of the command's work.
     public Reply run(Execution execution, Supplier<Reply> piece) {
-        if (is(Flag.DENYOOM)) execution.transaction().expectGrowth();
+        begin(execution);
         long writeCount = execution.transaction().writeCount();
         Reply reply = piece.get();
         boolean isOver = !(reply instanceof Reply.Continued || reply instanceof Reply.Blocked);

@@ -1,6 +1,7 @@
 package io.quorate.core.command;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 
@@ -69,7 +70,19 @@ public final class CommandNames {
 
     private static final List<String> SORTED = sorted();
 
+    /// The numbers of the commands that look at a key without using it, as in Redis.
+    private static final BitSet LOOKING =
+            words("""
+        exists expiretime memory|usage object|encoding object|freq object|idletime object|refcount pexpiretime pttl ttl
+        type watch
+        """).stream().mapToInt(CommandNames::numberOf).collect(BitSet::new, BitSet::set, BitSet::or);
+
     private CommandNames() {}
+
+    /// False for the number of a command that looks at a key without using it.
+    static boolean isUse(int number) {
+        return number == NONE || !LOOKING.get(number);
+    }
 
     private static List<String> sorted() {
         List<String> names = new ArrayList<>(words(PLAIN));

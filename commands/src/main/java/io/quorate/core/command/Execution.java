@@ -46,6 +46,7 @@ public final class Execution {
 
     private boolean isInScript;
     private boolean isShared;
+    private boolean heedsQuotas = true;
     private PartObserver partObserver = PartObserver.NONE;
     private @Nullable List<Runnable> effects;
     private @Nullable Runnable earlyEffect;
@@ -91,6 +92,7 @@ public final class Execution {
     public Execution part(byte[][] partArguments) {
         var part = new Execution(partArguments, transaction, caller, random(), database, false);
         part.outer = this;
+        part.heedsQuotas = heedsQuotas;
         part.partition = partition;
         part.partObserver = partObserver;
         part.interceptor = interceptor;
@@ -108,6 +110,16 @@ public final class Execution {
     public void rewind() {
         randomState = seed;
         effects = null;
+    }
+
+    /// Lets the command add data to a full table.
+    public void passQuotas() {
+        heedsQuotas = false;
+    }
+
+    /// False after [#passQuotas].
+    public boolean heedsQuotas() {
+        return heedsQuotas;
     }
 
     /// True if a script has called the command.

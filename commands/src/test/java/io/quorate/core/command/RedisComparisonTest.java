@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// - `SET ... IFEQ` is Valkey's; Redis returns a syntax error.
 /// - For Redis 7.0 only: `SCAN` accepts other cursors there, such as negative numbers.
 /// - `OBJECT HELP` describes Quorate. `OBJECT ENCODING` depends on a value's history in Redis, and only on the value in
-///   Quorate. `OBJECT REFCOUNT` shows that Redis shares small numbers. `OBJECT IDLETIME` is refused by Quorate, which
-///   does not track it.
+///   Quorate. `OBJECT REFCOUNT` shows that Redis shares small numbers. `OBJECT IDLETIME` depends on the
+///   clock.
 /// - `COPY ... DB` finds one database in Quorate and sixteen in Redis.
 /// - The latest deadline, 2^63 - 1, stands for none in Quorate, so a key with that deadline expires a millisecond
 ///   earlier.

@@ -38,7 +38,7 @@ final class WholeValues {
 
     /// Commands that read the representation of any value.
     static final List<String> DESCRIBING =
-            List.of("dump", "memory|usage", "object|encoding", "object|freq", "object|idletime", "object|refcount");
+            List.of("dump", "memory|usage", "object|encoding", "object|freq", "object|refcount");
 
     private final Trial trial;
     private final OneCell strings;

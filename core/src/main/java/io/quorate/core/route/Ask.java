@@ -17,6 +17,7 @@ import java.util.List;
 /// @param user of the client. [User#DEFAULT] is not encoded: programs of the first feature level know no other
 /// @param spanVersion that of the partition by which the requests were routed; 0 is not encoded
 /// @param scripts the sources of the scripts that the requests name by their hashes; older programs skip them
+/// @param touchesKeys false after `CLIENT NO-TOUCH ON`; true is not encoded
 record Ask(
         long session,
         long number,
@@ -25,13 +26,14 @@ record Ask(
         List<byte[][]> requests,
         User user,
         long spanVersion,
-        List<ScriptSource> scripts) {
+        List<ScriptSource> scripts,
+        boolean touchesKeys) {
     /// Bytes that a request takes at least: its number of arguments, and one of them.
     private static final int REQUEST_BYTES_MIN = 2;
 
     /// Requests for a partition whose keys have never moved.
     Ask(long session, long number, int partition, long epoch, List<byte[][]> requests, User user) {
-        this(session, number, partition, epoch, requests, user, 0, List.of());
+        this(session, number, partition, epoch, requests, user, 0, List.of(), true);
     }
 
     static Ask endOf(long session) {
@@ -65,11 +67,13 @@ record Ask(
             sink.putVarint(request.length);
             for (byte[] argument : request) sink.putSized(argument);
         }
-        boolean hasSpan = spanVersion != 0 || !scripts.isEmpty();
+        boolean hasCount = !scripts.isEmpty() || !touchesKeys;
+        boolean hasSpan = spanVersion != 0 || hasCount;
         if (!user.equals(User.DEFAULT) || hasSpan) sink.putText(user.name());
         if (hasSpan) sink.putVarint(spanVersion);
-        if (!scripts.isEmpty()) sink.putVarint(scripts.size());
+        if (hasCount) sink.putVarint(scripts.size());
         for (int i = 0; i < scripts.size(); i++) link.put(scripts.get(i), sink);
+        if (!touchesKeys) sink.putByte(0);
         return sink.toByteArray();
     }
 
@@ -100,6 +104,7 @@ record Ask(
         int scriptCount = source.remaining() > 0 ? source.getCount(1) : 0;
         List<ScriptSource> scripts = scriptCount == 0 ? List.of() : new ArrayList<>(scriptCount);
         for (int i = 0; i < scriptCount; i++) scripts.add(link.get(source));
-        return new Ask(session, number, (int) partition, epoch, requests, user, spanVersion, scripts);
+        boolean touchesKeys = source.remaining() == 0 || source.getByte() != 0;
+        return new Ask(session, number, (int) partition, epoch, requests, user, spanVersion, scripts, touchesKeys);
     }
 }

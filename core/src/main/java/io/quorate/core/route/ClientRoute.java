@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Forwards the requests of one client to the leaders of their partitions.
@@ -38,6 +39,8 @@ final class ClientRoute implements Route {
     private @Nullable Session watchedIn;
     /// True if keys were watched in a session that has ended.
     private boolean isWatchLost;
+
+    private BooleanSupplier touchesKeys = () -> true;
 
     /// Learns what becomes of a request that waits for data.
     private @Nullable Waiter waiter;
@@ -389,5 +392,14 @@ final class ClientRoute implements Route {
         boolean isLost =
                 nowNanos - pending.overNanos > config.reignOverAfter().toNanos() + router.nanosTo(target.node());
         return isLost ? node + " leads no more and has not answered" : null;
+    }
+
+    @Override
+    public void touchKeysIf(BooleanSupplier condition) {
+        touchesKeys = condition;
+    }
+
+    boolean touchesKeys() {
+        return touchesKeys.getAsBoolean();
     }
 }

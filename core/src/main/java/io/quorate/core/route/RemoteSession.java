@@ -51,6 +51,8 @@ final class RemoteSession implements Client {
     /// The user of the requests that run.
     private User user = User.DEFAULT;
 
+    private boolean touchesKeys = true;
+
     RemoteSession(long id, Inlet inlet, Shard shard, Rules rules) {
         this.id = id;
         this.inlet = inlet;
@@ -88,11 +90,12 @@ final class RemoteSession implements Client {
         if (awaited.size() >= underWayMax) return false;
         // The shard reads the user when a request begins, which may be later than it receives the request. So the
         // requests of another user wait until all before them are answered.
-        return awaited.isEmpty() || next.user().equals(user);
+        return awaited.isEmpty() || next.user().equals(user) && next.touchesKeys() == touchesKeys;
     }
 
     private void carryOut(Ask ask) {
         user = ask.user();
+        touchesKeys = ask.touchesKeys();
         int count = ask.requests().size();
         for (int i = 0; i < count; i++) {
             awaited.add(i < count - 1 ? PART : ask.number());
@@ -202,5 +205,10 @@ final class RemoteSession implements Client {
     @Override
     public User user() {
         return user;
+    }
+
+    @Override
+    public boolean touchesKeys() {
+        return touchesKeys;
     }
 }

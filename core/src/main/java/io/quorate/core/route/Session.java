@@ -88,7 +88,8 @@ public final class Session {
                         asked.requests(),
                         asked.user(),
                         pending.spanVersion,
-                        asked.scripts()),
+                        asked.scripts(),
+                        route.touchesKeys()),
                 pending);
     }
 }

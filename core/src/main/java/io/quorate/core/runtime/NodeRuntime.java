@@ -171,6 +171,7 @@ public final class NodeRuntime {
                                 () -> peers,
                                 partition -> routing.leaders().of(partition).map(Leaders.Leadership::shard)),
                         node.replicas()::carry);
+        shard.shard().idleTimes().join(self, () -> peers, node::isAlive, node.replicas()::carry);
 
         // Services.
         backup = new ClusterBackup(

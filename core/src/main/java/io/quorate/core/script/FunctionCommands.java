@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -361,6 +362,6 @@ public final class FunctionCommands {
                 name,
                 values.subList(3, firstArgument),
                 values.subList(firstArgument, values.size()),
-                new ScriptCalls(node, execution, !mayWrite));
+                new ScriptCalls(node, execution, !mayWrite, Optional.of(flags)));
     }
 }

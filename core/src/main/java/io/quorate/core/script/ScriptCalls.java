@@ -16,6 +16,8 @@ import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the commands of one script within the script's own run, as `EXEC` runs those of a transaction.
@@ -43,6 +45,7 @@ final class ScriptCalls implements Calls {
     private final CommandTable commands;
     private final Execution outer;
     private final boolean isReadOnly;
+    private final boolean hasFlags;
 
     /// The user's rights when the run began. A change does not cut a long script in two.
     private final Account account;
@@ -53,7 +56,14 @@ final class ScriptCalls implements Calls {
     private int shownCount;
     private boolean hasRead;
 
-    ScriptCalls(Surroundings node, Execution outer, boolean isReadOnly) {
+    /// True if the next command may add data to a full table. As in Redis, a script with flags needs `allow-oom` for
+    /// that, and one without may do so after its first write.
+    private boolean passesQuotas;
+
+    /// @param flags empty for a script without a first line that begins with `#!`
+    ScriptCalls(Surroundings node, Execution outer, boolean isReadOnly, Optional<Set<Script.Flag>> flags) {
+        hasFlags = flags.isPresent();
+        passesQuotas = hasFlags && flags.get().contains(Script.Flag.ALLOW_OOM);
         this.node = node;
         this.commands = node.commands();
         this.outer = outer;
@@ -84,6 +94,8 @@ final class ScriptCalls implements Calls {
         hasRead |= command.is(Flag.READONLY);
         Execution part = outer.scriptPart(arguments);
         part.select(database);
+        if (passesQuotas) part.passQuotas();
+        passesQuotas |= !hasFlags && command.is(Flag.WRITE);
         if (node.isShown() && shownCount++ < SHOWN_MAX) {
             outer.effect(() -> node.show(part.database(), arguments));
         }

@@ -252,7 +252,7 @@ public final class ScriptCommands {
                 script,
                 values.subList(firstKey, firstArgument),
                 values.subList(firstArgument, values.size()),
-                new ScriptCalls(node, execution, isReadOnly || !script.mayWrite()));
+                new ScriptCalls(node, execution, isReadOnly || !script.mayWrite(), script.flags()));
     }
 
     // ---- SCRIPT ----

@@ -93,6 +93,7 @@ final class CommandExecutor {
                 request.options().database());
         execution.runsIn(request.target().number());
         execution.observeParts(parts);
+        features.idleTimes.prepare(request, execution.transaction());
         if (shard.partitions().hasSalt()) {
             execution.interceptWith(features.salt);
             execution.transaction().showing(features.salt::isShown);
@@ -200,6 +201,7 @@ final class CommandExecutor {
         if (features.followerReads.leavesToLeader(request, execution.transaction(), reply))
             return shard.scheduler().delay(request, WaitReason.TURN, 0);
         Verdict verdict = features.pieces.awaitBuilds(request, execution.transaction(), reply);
+        if (verdict.goesOn()) verdict = features.idleTimes.conclude(request, execution.transaction(), beganNanos);
         if (!verdict.goesOn()) features.longScript.free(request);
         else verdict = features.pieces.takePlace(request, reply);
         if (verdict.goesOn()) verdict = features.blocking.remote().awaitPresence(request, execution, reply);

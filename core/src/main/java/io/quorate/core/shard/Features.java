@@ -12,6 +12,7 @@ import io.quorate.core.shard.cache.Caches;
 import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.forwarding.RemoteLeaders;
 import io.quorate.core.shard.forwarding.ReplicaCounts;
+import io.quorate.core.shard.idle.IdleTimes;
 import io.quorate.core.shard.leaderless.LeaderlessRequests;
 import io.quorate.core.shard.leaderless.TableStates;
 import io.quorate.core.shard.load.HotKeys;
@@ -71,6 +72,7 @@ final class Features {
     final RoomQueue room;
     final HotKeys hotKeys;
     final Caches caches;
+    final IdleTimes idleTimes;
     final Salt salt;
     final RequestParser parser;
     final ShardContext shard;
@@ -121,6 +123,7 @@ final class Features {
         salt = new Salt(shard.partitions(), this::table);
         hotKeys = new HotKeys(shard.env(), shard.partitions());
         caches = new Caches(shard, storage, counts, watches::isWatched);
+        idleTimes = new IdleTimes(shard, storage.memory().readBytesMax());
         room = new RoomQueue(storage.backpressure(), shard.scheduler());
         parser = new RequestParser(commands(given, storage), shard.errors());
         leaderless = new LeaderlessRequests(shard, storage, table(), forwarding, watermarks, bulk.pace());

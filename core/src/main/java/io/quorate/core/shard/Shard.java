@@ -24,6 +24,7 @@ import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.forwarding.RemoteLeaders;
 import io.quorate.core.shard.forwarding.ReplicaWait;
 import io.quorate.core.shard.forwarding.SyncCounts;
+import io.quorate.core.shard.idle.IdleTimes;
 import io.quorate.core.shard.load.HotKeys;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.KeyspaceCounts;
@@ -299,6 +300,11 @@ public final class Shard {
         return features.caches;
     }
 
+    /// The times since keys were last used.
+    public IdleTimes idleTimes() {
+        return features.idleTimes;
+    }
+
     /// The syncs of what clients have written.
     public SyncCounts syncCounts() {
         return new SyncCounts(env, log, features.replicaCounts);
@@ -497,6 +503,7 @@ public final class Shard {
         provider.tick();
         features.leaderless.tick();
         features.caches.tick();
+        features.idleTimes.tick();
         for (Partition partition : partitions.all()) {
             if (partition.sweepPlans().isEmpty() || !partition.takesWrites()) continue;
             long nowMillis = partition.nowMillis();

@@ -19,7 +19,7 @@ class LinkScriptsTest {
 
     private byte[] pass(ScriptSource... scripts) {
         List<byte[][]> requests = List.<byte[][]>of(new byte[][] {{'x'}});
-        byte[] message = new Ask(1, 1, 0, 0, requests, User.DEFAULT, 0, List.of(scripts)).encoded(encoder);
+        byte[] message = new Ask(1, 1, 0, 0, requests, User.DEFAULT, 0, List.of(scripts), true).encoded(encoder);
         assertThat(Ask.decode(message, decoder).scripts()).zipSatisfy(List.of(scripts), (got, sent) -> {
             assertThat(got.hash()).isEqualTo(sent.hash());
             assertThat(got.bytes()).isEqualTo(sent.bytes());

@@ -10,6 +10,7 @@ import io.quorate.core.table.Conflict;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.Durability;
 import io.quorate.core.table.LeaderProof;
+import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.ReadLevel;
@@ -68,6 +69,7 @@ final class MetadataStorm {
         moveSpans();
         repair();
         raiseShards();
+        orderPipelines();
         return judge.verdict();
     }
 
@@ -136,6 +138,16 @@ final class MetadataStorm {
             if (!all.equals(Optional.of(KeySpan.ALL)))
                 judge.broken("the spans have a gap, or overlap: " + placement.spans());
         }
+    }
+
+    /// Sets the order of pipelines, before and after the upgrade that allows it.
+    private void orderPipelines() {
+        apply(new Change.PipelineOrderSet(PipelineOrder.CONNECTION));
+        for (NodeId node : metadata.members().byId().keySet())
+            apply(new Change.Started(
+                    newcomer(new ProcessId(node, FeatureLevel.ONE_REDIS)).running(4)));
+        apply(new Change.Raised(FeatureLevel.ONE_REDIS));
+        apply(new Change.PipelineOrderSet(PipelineOrder.CONNECTION));
     }
 
     /// Restarts the nodes with more shards, and asks for numbers that not all of them may run.

@@ -8,7 +8,6 @@ import io.quorate.core.shard.partition.KeyCounts;
 import io.quorate.core.shard.partition.KeyspaceCounts;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.table.Capacity;
-import io.quorate.core.table.TableName;
 import io.quorate.server.config.Build;
 import io.quorate.server.config.Keys;
 import io.quorate.server.guard.Guard;
@@ -122,22 +121,21 @@ final class InfoSections {
 
     private void memory(Lines lines) {
         Facts facts = host.facts();
-        long used = facts.heapBytes() + facts.bufferBytes() + facts.storeBytes();
-        long resident = facts.residentBytes();
-        lines.addBytes("used_memory", used);
-        lines.addBytes("used_memory_rss", resident);
-        lines.addBytes("used_memory_peak", Math.max(used, facts.heapBytesMax()));
+        MemoryUse use = MemoryUse.of(host, all);
+        lines.addBytes("used_memory", use.usedBytes());
+        lines.addBytes("used_memory_rss", use.residentBytes());
+        lines.addBytes("used_memory_peak", use.peakBytes());
         lines.addBytes("total_system_memory", facts.machineBytes());
-        lines.add("used_memory_dataset", all.rows().overlayBytes());
+        lines.add("used_memory_dataset", use.datasetBytes());
+        lines.add("quorate_process_memory", use.processBytes());
         lines.add("number_of_cached_scripts", all.max(Host::scriptCount));
         lines.add("number_of_functions", host.functionCount());
         lines.add("number_of_libraries", host.libraryCount());
         Capacity capacity = new MaxMemory(host).capacity();
         lines.addBytes("maxmemory", capacity.bytesMax());
         lines.add("maxmemory_policy", capacity.eviction().policy());
-        if (capacity.isBounded())
-            lines.add("quorate_default_used_bytes", host.shard().caches().usedBytes(TableName.DEFAULT));
-        lines.add("mem_fragmentation_ratio", decimal(used == 0 ? 0 : (double) resident / used));
+        if (capacity.isBounded()) lines.add("quorate_default_used_bytes", use.usedBytes());
+        lines.add("mem_fragmentation_ratio", decimal(use.fragmentation()));
         lines.add("mem_clients_normal", all.ofClients(Clients::heldBytes));
         lines.add("mem_clients_slaves", 0);
         lines.add("mem_allocator", "jvm-" + Runtime.version().feature());
@@ -284,14 +282,19 @@ final class InfoSections {
 
     /// The plain port counts all keys of a cluster. The direct port counts those that this node leads, because its
     /// clients add up the nodes.
-    private void keyspace(Lines lines, Mode mode) {
-        KeyCounts counts = host.wholeCluster()
+    /// The keys that a port reports.
+    KeyCounts keyCounts(Mode mode) {
+        return host.wholeCluster()
                 .filter(_ -> mode != Mode.CLUSTER)
                 .map(_ -> all.shards().stream()
                         .flatMap(its -> its.wholeCluster().stream())
                         .map(WholeCluster::keys)
                         .reduce(KeyCounts.NONE, KeyCounts::plus))
                 .orElseGet(() -> all.rows().led());
+    }
+
+    private void keyspace(Lines lines, Mode mode) {
+        KeyCounts counts = keyCounts(mode);
         for (int database = 0; database < RowKey.DATABASES_MAX; database++) {
             long keys = counts.keysIn(database);
             if (keys == 0) continue;

@@ -48,7 +48,7 @@ final class LatencyDoctor {
                         + " SCAN, HSCAN or a range.";
             case FAST_COMMAND ->
                 "These commands do little, so something held up the whole process: look for other busy processes, for"
-                        + " swapping, and for a heap that is too small (used_memory in INFO memory).";
+                        + " swapping, and for a heap that is too small (quorate_process_memory in INFO memory).";
             case SYNC ->
                 "The disk is slow, or other programs write to it. Give the data a disk of its own, or choose"
                         + " durability=buffered for data that may lose its last second.";

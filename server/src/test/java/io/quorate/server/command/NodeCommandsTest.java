@@ -302,6 +302,21 @@ class NodeCommandsTest {
     }
 
     @Test
+    void usedMemoryCanBeComparedWithMaxmemory() {
+        try (var jedis = connect()) {
+            jedis.flushAll();
+            jedis.configSet("maxmemory", "1mb");
+            jedis.set("key", "v".repeat(997));
+            assertThat(jedis.info("memory")).contains("\r\nused_memory:1000\r\n", "\r\nmaxmemory:1048576\r\n");
+            assertThat(jedis.memoryStats())
+                    .containsEntry("total.allocated", 1000L)
+                    .containsEntry("keys.count", 1L);
+            jedis.configSet("maxmemory", "0");
+            jedis.del("key");
+        }
+    }
+
+    @Test
     void scriptsAndFunctionsAreCounted() {
         try (var jedis = connect()) {
             jedis.scriptFlush();

@@ -164,7 +164,9 @@ public final class Keys {
             boolean isSame = Arrays.equals(source.bytes(), destination.bytes());
             if (isSame) return overwrites ? Reply.OK : Reply.ZERO;
             if (!overwrites && transaction.exists(destination)) return Reply.ZERO;
+            boolean heedsQuotas = execution.heedsQuotas();
             Building.End end = (last, made) -> {
+                if (heedsQuotas) last.transfer(source, destination);
                 last.remove(source);
                 if (made != null) last.put(destination, made);
                 return overwrites ? Reply.OK : Reply.ONE;

@@ -27,7 +27,7 @@ public final class ObjectCommand {
             "FREQ <key>",
             "    Refused: access frequencies are not tracked.",
             "IDLETIME <key>",
-            "    Refused: times of access are not tracked.",
+            "    The seconds since the key was last read or written.",
             "REFCOUNT <key>",
             "    1: values are not shared.",
             "HELP",
@@ -49,8 +49,11 @@ public final class ObjectCommand {
                         (run, head) -> encoding(run, head, encodings)))
                 .subcommand(
                         asking("freq", "4.0.0", "Refused: access frequencies are not tracked.", (_, _) -> frequency()))
-                .subcommand(
-                        asking("idletime", "2.2.3", "Refused: times of access are not tracked.", (_, _) -> idleTime()))
+                .subcommand(asking(
+                        "idletime",
+                        "2.2.3",
+                        "Returns the seconds since the key was last read or written.",
+                        (run, _) -> idleTime(run)))
                 .subcommand(asking("refcount", "2.2.3", "Returns 1: values are not shared.", (_, _) -> Reply.ONE))
                 .subcommand(Command.named("object|help")
                         .arity(2)
@@ -102,8 +105,8 @@ public final class ObjectCommand {
                 + "that when switching between policies at runtime LRU and LFU data will take some time to adjust.");
     }
 
-    private static Reply idleTime() {
-        return Reply.error("ERR idle time is not tracked");
+    private static Reply idleTime(Execution execution) {
+        return Reply.integer(execution.transaction().keyUses().idleSeconds(execution.key(2)));
     }
 
     private static Reply help() {

@@ -209,6 +209,7 @@ public final class Sets {
         from.save();
         put(to, member);
         to.save();
+        if (execution.heedsQuotas()) execution.transaction().transfer(source, destination);
         return Reply.ONE;
     }
 

@@ -117,7 +117,7 @@ class KeysTest {
             > OBJECT REFCOUNT int
             (integer) 1
             > OBJECT IDLETIME int
-            (error) ERR idle time is not tracked
+            (integer) 0
             > OBJECT ENCODING
             (error) ERR wrong number of arguments for 'object|encoding' command
             > OBJECT

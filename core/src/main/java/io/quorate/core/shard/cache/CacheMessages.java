@@ -7,6 +7,7 @@ import io.quorate.core.rpc.PeerService;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -15,12 +16,14 @@ import java.util.function.Function;
 /// its client reports it.
 ///
 /// ```
-/// sizes: | 1 u8 | table | (partition u32 | epoch | bytes | may evict u8) ... |
-/// uses:  | 2 u8 | table | partition u32 | spot u64 ... |
+/// sizes:   | 1 u8 | table | (partition u32 | epoch | bytes | may evict u8) ... |
+/// uses:    | 2 u8 | table | partition u32 | spot u64 ... |
+/// summary: | 3 u8 | table | growth | epoch u32 | uses | keys | count | coldness u64 ... |
 /// ```
 final class CacheMessages implements PeerService {
     private static final int SIZES = 1;
     private static final int USES = 2;
+    private static final int SUMMARY = 3;
 
     /// Interval at which unchanged sizes are reported again.
     private static final long REPEAT_NANOS = 1_000_000_000;
@@ -36,6 +39,7 @@ final class CacheMessages implements PeerService {
     private final SortedMap<String, SortedMap<Integer, ByteSink>> uses = new TreeMap<>();
 
     private final Map<String, SortedMap<Integer, Budget.Report>> sent = new TreeMap<>();
+    private final Map<String, Summary> sentSummaries = new TreeMap<>();
     private int useCount;
     private long repeatedNanos;
 
@@ -66,8 +70,22 @@ final class CacheMessages implements PeerService {
         if (nowNanos - repeatedNanos >= REPEAT_NANOS) {
             repeatedNanos = nowNanos;
             sent.clear();
+            sentSummaries.clear();
         }
         budgets.forEach(this::sendSizes);
+        budgets.forEach(this::sendSummary);
+    }
+
+    private void sendSummary(String table, Budget budget) {
+        Summary own = budget.summary();
+        if (own.equals(Objects.requireNonNullElse(sentSummaries.put(table, own), Summary.NONE))) return;
+        for (ShardId other : cluster.others().get()) {
+            channel.send(other, sink -> {
+                sink.putByte(SUMMARY);
+                sink.putText(table);
+                own.encode(sink);
+            });
+        }
     }
 
     private void sendSizes(String table, Budget budget) {
@@ -99,6 +117,7 @@ final class CacheMessages implements PeerService {
         int kind = message.getByte();
         Budget budget = budgets.get(message.getText());
         if (budget == null) return;
+        if (kind == SUMMARY) budget.others.hear(from, Summary.decode(message));
         Share share = kind == USES ? budget.shares.get(message.getInt()) : null;
         while (share != null && message.remaining() > 0) share.use(message.getLong());
         while (kind == SIZES && message.remaining() > 0) {

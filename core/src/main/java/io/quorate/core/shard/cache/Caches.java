@@ -6,6 +6,7 @@ import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
@@ -30,6 +31,7 @@ import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.Eviction;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -106,6 +108,12 @@ public final class Caches {
         return budget == null ? 0 : budget.bytes();
     }
 
+    /// The highest [#usedBytes] that this shard has seen.
+    public long peakBytes(String table) {
+        Budget budget = budgets.get(table);
+        return budget == null ? 0 : budget.peakBytes();
+    }
+
     /// The part of [#usedBytes] in the partitions that this shard leads.
     public long ledBytes(String table) {
         Budget budget = budgets.get(table);
@@ -136,16 +144,17 @@ public final class Caches {
                 || !request.connection().client().touchesKeys()) return;
         for (Invocation part : MultiState.partsOf(request)) {
             Command command = part.command();
-            if (!command.readsValues() && !command.mayWrite() && !command.name().equals("touch")) continue;
+            if (!command.usesKeys()) continue;
             for (byte[] key : command.keysOf(part.arguments()))
-                use(Key.of(part.options().database(), key));
+                use(Key.of(part.options().database(), key), command.is(Command.Flag.DENYOOM));
         }
     }
 
-    private void use(Key key) {
+    private void use(Key key, boolean isWritten) {
         followTables();
         Budget budget = budgetOf(key.bytes());
         if (budget == null || !budget.table().capacity().evicts()) return;
+        if (isWritten && Ranks.isByFrequency(budget.table().capacity().eviction())) return; // the leader counts it
         int partition = shard.partitions()
                 .map()
                 .map(map -> map.partitionOf(budget.table(), key.bytes(), key.slot()))
@@ -157,28 +166,44 @@ public final class Caches {
 
     /// Lets a run be committed, unless it may add data to a table that is full.
     public Verdict admit(Request request, Transaction run) {
-        if (!run.mayGrow() || run.isReadOnly()) return CONTINUE;
-        if (version != shard.partitions().version()) tick();
+        if (!run.mayGrow() && run.transfers().isEmpty() || run.isReadOnly()) return CONTINUE;
+        if (version != shard.partitions().version()) refresh();
         if (budgets.isEmpty()) return CONTINUE;
+        List<Budget> entered = enteredBy(run.transfers());
         Budget last = null;
         for (WriteSet.Change change : run.writeSet().changes()) {
             if (!(change instanceof WriteSet.Change.Put put) || !Meter.isHead(put.key())) continue;
             Budget budget = budgetOf(Key.bytesOfHead(put.key().bytes()));
-            if (budget == null) continue;
-            if (Share.sizeOf(put.key(), Head.decode(put.value()))
-                    > budget.table().capacity().bytesMax()) return refusal(budget, "is too small for this key");
+            if (budget == null || !run.mayGrow() && !entered.contains(budget)) continue;
+            boolean isBound = run.heedsQuotas() || entered.contains(budget);
+            if (isBound
+                    && Share.sizeOf(put.key(), Head.decode(put.value()))
+                            > budget.table().capacity().bytesMax()) return refusal(budget, "is too small for this key");
             if (budget.equals(last)) continue;
             last = budget;
             Budget.Answer answer = budget.admit();
             if (answer == Budget.Answer.REFUSE && meters.values().stream().anyMatch(Meter::isFlushed)) {
-                tick();
+                refresh();
                 answer = budget.admit();
             }
-            if (answer == Budget.Answer.REFUSE) return refusal(budget, "is full");
+            if (answer == Budget.Answer.REFUSE && isBound) return refusal(budget, "is full");
             if (budget.isOver()) shard.env().schedule(0, () -> evictor.goOn(budget));
-            if (answer == Budget.Answer.WAIT) return await(request, budget);
+            if (answer != Budget.Answer.WAIT) continue;
+            Verdict verdict = await(request, budget);
+            if (isBound || verdict instanceof Verdict.Wait) return verdict;
         }
         return CONTINUE;
+    }
+
+    /// The tables with a bound that get data of other tables.
+    private List<Budget> enteredBy(List<Transaction.Transfer> transfers) {
+        if (transfers.isEmpty()) return List.of();
+        List<Budget> entered = new ArrayList<>();
+        for (Transaction.Transfer transfer : transfers) {
+            Budget to = budgetOf(transfer.to().bytes());
+            if (to != null && !to.equals(budgetOf(transfer.from().bytes())) && !entered.contains(to)) entered.add(to);
+        }
+        return entered;
     }
 
     private Verdict await(Request request, Budget budget) {
@@ -202,15 +227,21 @@ public final class Caches {
     // ---- Periodic work ----
 
     public void tick() {
+        refresh();
+        if (budgets.isEmpty()) return;
+        List.copyOf(budgets.values()).forEach(evictor::begin);
+        if (messages != null) messages.send(shard.env().monotonicNanos());
+    }
+
+    /// Brings the budgets up to date. Evicts nothing, because a run that is not committed yet may rely on any key.
+    private void refresh() {
         followTables();
         if (budgets.isEmpty() && meters.isEmpty()) return;
         followReigns();
         for (Budget budget : budgets.values()) {
             budget.shares.values().forEach(Share::refine);
-            budget.tick();
-            evictor.begin(budget);
+            budget.tick(shard.partitions().hasLevel(FeatureLevel.ONE_REDIS));
         }
-        if (messages != null) messages.send(shard.env().monotonicNanos());
     }
 
     private void followTables() {
@@ -233,7 +264,7 @@ public final class Caches {
             partitions.siteOf(table.name()).ifPresent(site -> site.areas().forEach(area -> its.add(area.partition())));
             if (its.isEmpty()) continue; // the table comes or goes
             bounded.add(table.name());
-            budgets.computeIfAbsent(table.name(), _ -> new Budget(table, shard.rules()))
+            budgets.computeIfAbsent(table.name(), _ -> new Budget(table, shard.env(), shard.rules()))
                     .follow(table, its);
         }
         // Keys leave `default` with a table that adopts them.

@@ -70,8 +70,10 @@ record Evictor(
             }
             int count =
                     (int) Math.ceilDiv(Math.max(SAMPLE_MIN, (long) COMPARED * wanted) * share.ranks.count(), keyCount);
-            for (Ranks.Candidate key : share.ranks.sample(count)) sample.add(new Choice(share, key));
+            for (Ranks.Candidate key : share.ranks.sample(count))
+                if (key.coldness() >= budget.coldness()) sample.add(new Choice(share, key));
         }
+        if (sample.isEmpty() && scans.isEmpty() && !free.isEmpty()) budget.rest();
         sample.sort(Comparator.comparingLong((Choice choice) -> choice.key().coldness())
                 .reversed());
         sample.stream()
@@ -140,14 +142,16 @@ record Evictor(
         victims.sort(Comparator.comparingLong(Victim::coldness).reversed());
 
         List<Key> evicted = new ArrayList<>();
-        long left = budget.excess();
+        long wanted = budget.excess();
+        long freed = 0;
         for (Victim victim : isSearch ? victims.subList(0, Math.ceilDiv(victims.size(), COMPARED)) : victims) {
-            if (left <= 0) break;
+            if (freed >= wanted) break;
             transaction.evict(victim.key(), victim.head());
             evicted.add(victim.key());
-            left -= Share.sizeOf(victim.key().head(), victim.head());
+            freed += Share.sizeOf(victim.key().head(), victim.head());
         }
         if (!evicted.isEmpty() && !append(budget.table(), partition, transaction.writeSet(), evicted)) return false;
+        budget.evicted(freed);
         if (!isSearch) return !evicted.isEmpty();
         Optional<RowKey> next = Meter.after(scans.getFirst(), pages.getFirst());
         share.hand = next.orElse(Key.headsFrom(0, 0));

@@ -1,5 +1,6 @@
 package io.quorate.core.shard.cache;
 
+import io.quorate.core.rpc.Timers;
 import io.quorate.core.store.Head;
 import io.quorate.core.table.Eviction;
 import java.util.ArrayList;
@@ -11,30 +12,60 @@ import java.util.function.IntSupplier;
 /// How cold the keys are that a table may evict. Without room for all of them it remembers the warmer ones.
 final class Ranks {
     /// The coldness of a key that is not remembered.
-    private static final long COLDEST = Long.MAX_VALUE;
+    static final long COLDEST = Long.MAX_VALUE;
 
     /// Keys that are compared when one has to be forgotten.
     private static final int COMPARED = 4;
 
-    /// The age of a key that a new leader finds, in uses of other keys.
-    private static final int FOUND_AGE = 1 << 30;
+    /// A rank by frequency is `| uses u10 | epoch u10 | time of the last use u12 |`. That time only breaks ties, so it
+    /// may wrap: it counts quarters of a second.
+    private static final int TIME_BITS = 12;
 
-    private static final int USES_MAX = Short.MAX_VALUE;
+    private static final int COUNT_BITS = 10;
+    private static final int TIME_MASK = (1 << TIME_BITS) - 1;
+    private static final int COUNT_MAX = (1 << COUNT_BITS) - 1;
+    private static final int TIME_SHIFT = 8;
 
-    /// The time of a table on one shard, so that the ranks of its partitions can be compared.
+    /// The time of a table, so that the ranks of all its partitions can be compared.
     static final class Clock {
         /// Uses for each key after which all frequencies are halved.
         private static final int USES_OF_EPOCH = 32;
 
+        private final Timers timers;
         private int useCount;
         private int epoch;
         private long usesInEpoch;
 
+        Clock(Timers timers) {
+            this.timers = timers;
+        }
+
+        /// Wraps after 49 days, so only differences count.
+        int millis() {
+            return (int) (timers.monotonicNanos() / 1_000_000);
+        }
+
+        int epoch() {
+            return epoch;
+        }
+
+        long usesInEpoch() {
+            return usesInEpoch;
+        }
+
         /// Begins a new epoch if that is due.
-        void tick(long keyCount) {
-            if (usesInEpoch <= USES_OF_EPOCH * keyCount) return;
+        ///
+        /// @param othersUses the uses of the present epoch on other shards
+        /// @param keyCount that of all shards
+        void tick(long othersUses, long keyCount) {
+            if (usesInEpoch + othersUses > USES_OF_EPOCH * keyCount) follow(epoch + 1);
+        }
+
+        /// Takes over an epoch if that is a later one.
+        void follow(int other) {
+            if (other - epoch <= 0) return;
             usesInEpoch = 0;
-            epoch++;
+            epoch = other;
         }
     }
 
@@ -45,8 +76,11 @@ final class Ranks {
     private final Clock clock;
     private final IntSupplier countMax;
 
-    /// By the policy: the time of the last use, `| uses u16 | epoch u16 |`, or the deadline in seconds.
+    /// By the policy: the time of the last use, the frequency, or the deadline in seconds.
     private final Spots ranks = new Spots();
+
+    /// The time of the last use of keys that a new leader finds: before all uses that it knows.
+    private final int foundMillis;
 
     private boolean hasForgotten;
 
@@ -54,6 +88,7 @@ final class Ranks {
         this.eviction = eviction;
         this.clock = clock;
         this.countMax = countMax;
+        foundMillis = clock.millis() - 1;
     }
 
     int count() {
@@ -67,10 +102,9 @@ final class Ranks {
     /// Takes note of a key that was written, or found.
     void put(long spot, Head head, boolean isWritten) {
         long former = ranks.get(spot);
-        boolean isKept = former != Spots.NONE && (!isWritten || isByFrequency()); // the request has counted as a use
         if (eviction == Eviction.TTL) set(spot, (int) Math.min(head.deadlineMillis() / 1_000, 0xffff_ffffL));
-        else if (!isKept && isWritten) set(spot, used(Spots.NONE));
-        else if (!isKept) set(spot, isByFrequency() ? clock.epoch & 0xffff : clock.useCount - FOUND_AGE);
+        else if (isWritten) set(spot, used(former));
+        else if (former == Spots.NONE) set(spot, isByFrequency(eviction) ? frequency(1, foundMillis) : foundMillis);
     }
 
     /// Takes note of a request for a key, which need not exist.
@@ -85,19 +119,30 @@ final class Ranks {
         ranks.remove(spot);
     }
 
-    private boolean isByFrequency() {
+    /// True if a policy's coldness is the milliseconds since the last use.
+    static boolean isAge(Eviction eviction) {
+        return eviction == Eviction.LRU || eviction == Eviction.VOLATILE_LRU;
+    }
+
+    static boolean isByFrequency(Eviction eviction) {
         return eviction == Eviction.LFU || eviction == Eviction.VOLATILE_LFU;
     }
 
     private int used(long former) {
+        clock.useCount++;
+        if (!isByFrequency(eviction)) return clock.millis();
         clock.usesInEpoch++;
-        if (!isByFrequency()) return ++clock.useCount;
         int uses = former == Spots.NONE ? 0 : usesOf((int) former);
-        return Math.min(USES_MAX, uses + 1) << 16 | clock.epoch & 0xffff;
+        return frequency(Math.min(COUNT_MAX, uses + 1), clock.millis());
+    }
+
+    private int frequency(int uses, int millis) {
+        return (uses << COUNT_BITS | clock.epoch & COUNT_MAX) << TIME_BITS | millis >>> TIME_SHIFT & TIME_MASK;
     }
 
     private int usesOf(int rank) {
-        return rank >>> 16 >>> Math.min(16, clock.epoch - rank & 0xffff);
+        int halvings = clock.epoch - (rank >>> TIME_BITS) & COUNT_MAX;
+        return rank >>> TIME_BITS + COUNT_BITS >>> Math.min(COUNT_BITS, halvings);
     }
 
     private void set(long spot, int rank) {
@@ -111,22 +156,23 @@ final class Ranks {
     /// The higher it is, the sooner a key is evicted.
     long coldness(long spot) {
         long rank = ranks.get(spot);
-        return rank == Spots.NONE ? COLDEST : coldnessOf(spot, (int) rank);
+        return rank == Spots.NONE ? COLDEST : coldnessOf(spot, (int) rank, clock.millis());
     }
 
-    private long coldnessOf(long spot, int rank) {
+    private long coldnessOf(long spot, int rank, int millis) {
         return switch (eviction) {
-            case LRU, VOLATILE_LRU -> Integer.toUnsignedLong(clock.useCount - rank);
-            case LFU, VOLATILE_LFU -> -usesOf(rank);
+            case LRU, VOLATILE_LRU -> Integer.toUnsignedLong(millis - rank);
+            case LFU, VOLATILE_LFU -> (long) -usesOf(rank) << TIME_BITS | (millis >>> TIME_SHIFT) - rank & TIME_MASK;
             case TTL -> -Integer.toUnsignedLong(rank);
-            case RANDOM, VOLATILE_RANDOM, NONE -> Long.rotateLeft(spot * (2L * clock.useCount + 1), 32) >> 1;
+            case RANDOM, VOLATILE_RANDOM, NONE -> Long.rotateLeft(spot * (2L * (clock.useCount + millis) + 1), 32) >> 1;
         };
     }
 
     /// The next keys in turn.
     List<Candidate> sample(int count) {
         List<Candidate> sample = new ArrayList<>();
-        ranks.visit(count, (spot, rank) -> sample.add(new Candidate(spot, coldnessOf(spot, rank))));
+        int millis = clock.millis();
+        ranks.visit(count, (spot, rank) -> sample.add(new Candidate(spot, coldnessOf(spot, rank, millis))));
         return sample;
     }
 }

@@ -10,6 +10,7 @@ import io.quorate.core.store.Scan;
 import io.quorate.core.table.Eviction;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.stream.LongStream;
 
 /// The keys of one table in one partition that this shard leads.
 final class Share {
@@ -84,6 +85,21 @@ final class Share {
 
     boolean mayEvict() {
         return eviction != Eviction.NONE && (knowsAll() ? ranks.count() > 0 : !isBarren);
+    }
+
+    /// The number of keys that may be evicted; of all keys if some have no rank.
+    long evictableCount() {
+        if (!mayEvict()) return 0;
+        return knowsAll() ? ranks.count() : Math.max(1, sizes.keyCount());
+    }
+
+    /// The coldness of some keys that may be evicted.
+    LongStream sample(int count) {
+        if (ranks.count() == 0) return LongStream.generate(() -> Ranks.COLDEST).limit(count);
+        // If only the newest third of the keys have ranks, all keys are about three times as old as these.
+        long factor = Ranks.isAge(eviction) ? Math.max(100, 100 * evictableCount() / ranks.count()) : 100;
+        return ranks.sample(count).stream()
+                .mapToLong(key -> factor == 100 ? key.coldness() : key.coldness() * factor / 100);
     }
 
     void endLap() {

@@ -13,6 +13,7 @@ final class Sizes {
     private Spots sample = new Spots();
     private long threshold = 1;
     private long bytes;
+    private long keyCount;
 
     /// @param countMax most keys that are remembered; the error is about one over its square root
     Sizes(int countMax) {
@@ -21,6 +22,10 @@ final class Sizes {
 
     long bytes() {
         return bytes;
+    }
+
+    long keyCount() {
+        return keyCount;
     }
 
     /// True if so many keys have gone that the rest should be counted again.
@@ -36,6 +41,7 @@ final class Sizes {
             threshold = Math.max(2 * threshold, bytes / former.count() / 8);
             sample = new Spots();
             bytes = 0;
+            keyCount = 0;
             former.visit(former.count(), (each, number) -> add(each, sizeOf(number)));
         }
     }
@@ -45,12 +51,17 @@ final class Sizes {
         if (chance * (double) threshold >= (double) size) return;
         int number = Float.floatToRawIntBits((float) size); // sizes may exceed an int
         sample.put(spot, number);
-        bytes += Math.max(sizeOf(number), threshold);
+        count(sizeOf(number), 1);
     }
 
     void remove(long spot) {
         long number = sample.remove(spot);
-        if (number != Spots.NONE) bytes -= Math.max(sizeOf((int) number), threshold);
+        if (number != Spots.NONE) count(sizeOf((int) number), -1);
+    }
+
+    private void count(long size, int sign) {
+        bytes += sign * Math.max(size, threshold);
+        keyCount += sign * Math.max(1, (threshold + size / 2) / size);
     }
 
     private static long sizeOf(int number) {

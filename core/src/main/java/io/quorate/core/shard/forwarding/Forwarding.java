@@ -82,7 +82,9 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
     @Nullable
     public Route open(Connection connection) {
         ForwardingState state = stateOf(connection);
-        if (state.route == null) state.route = leaders.open().orElse(null);
+        if (state.route != null) return state.route;
+        state.route = leaders.open().orElse(null);
+        if (state.route != null) state.route.touchKeysIf(connection.client()::touchesKeys);
         return state.route;
     }
 

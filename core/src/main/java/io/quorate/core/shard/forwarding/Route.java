@@ -6,6 +6,7 @@ import io.quorate.core.shard.request.Receipt;
 import io.quorate.core.shard.request.ScriptSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// The route of one connection's requests to partitions that another node leads.
@@ -138,4 +139,7 @@ public interface Route {
 
     /// Closes the route, because the client has disconnected. Requests that were not sent yet are dropped.
     void close();
+
+    /// Has the requests count as uses of their keys only while a condition holds.
+    void touchKeysIf(BooleanSupplier condition);
 }

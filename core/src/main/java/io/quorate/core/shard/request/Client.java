@@ -62,7 +62,7 @@ public interface Client {
     /// The user on whose behalf the client's next request is carried out. Read when that request begins.
     User user();
 
-    /// False if the client's requests do not count as uses of their keys, for eviction.
+    /// False if the client's requests do not count as uses of their keys, for eviction and idle times.
     default boolean touchesKeys() {
         return true;
     }

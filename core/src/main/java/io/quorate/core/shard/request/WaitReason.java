@@ -34,6 +34,8 @@ public enum WaitReason {
     ORDER(true),
     /// The replies of several partitions, each to its part of the request.
     PARTS(true),
+    /// The idle times of keys, which all shards are asked for.
+    IDLE_TIMES(true),
     /// A step of a transaction over several partitions.
     TRANSACTION(true);
 

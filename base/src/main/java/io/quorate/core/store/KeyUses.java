@@ -1,0 +1,52 @@
+package io.quorate.core.store;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+/// The keys that a transaction has used, and the idle times that it has asked for. A key is known by the hash code of
+/// its head.
+import java.util.TreeMap;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+public final class KeyUses {
+    private int[] used = new int[4];
+    private int count;
+
+    /// Idle times in seconds; null until one is given or asked for.
+    private @Nullable Map<Integer, Long> seconds;
+
+    /// The number of uses that [#seconds] reflects.
+    private int reflectedCount;
+
+    private final List<Integer> unknown = new ArrayList<>(0);
+
+    void add(int key) {
+        if (count == used.length) used = Arrays.copyOf(used, 2 * count);
+        used[count++] = key;
+    }
+
+    void forEach(IntConsumer action) {
+        for (int i = 0; i < count; i++) action.accept(used[i]);
+    }
+
+    /// Sets the idle times in seconds that keys had before the transaction.
+    public void know(Map<Integer, Long> before) {
+        seconds = new TreeMap<>(before);
+    }
+
+    /// The idle time of a key in seconds; 0 if the key joins the [#unknown] ones.
+    public long idleSeconds(Key key) {
+        if (seconds == null) seconds = new TreeMap<>();
+        while (reflectedCount < count) seconds.put(used[reflectedCount++], 0L);
+        return seconds.computeIfAbsent(key.head().hashCode(), hash -> {
+            unknown.add(hash);
+            return 0L;
+        });
+    }
+
+    List<Integer> unknown() {
+        return unknown;
+    }
+}

@@ -1,0 +1,142 @@
+package io.quorate.sim.cluster.all;
+
+import static org.assertj.core.api.Assertions.assertThat;
+/// Stories of tables with `max-bytes` whose keys or requests are skewed, and of idle times.
+
+import io.quorate.core.node.metadata.NodeConfig;
+import io.quorate.core.rule.Rules;
+import io.quorate.sim.cluster.harness.Draws;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CapacityStoryTest {
+    private static final int KEY_BYTES = 200;
+    private static final int KEYS_MAX = 600;
+
+    private final Story story = new Story(
+            Rules.ALL,
+            run -> {
+                run.useShards(2, 2);
+                return Draws.founding(run.chance(), 3, 16);
+            },
+            NodeConfig.DEFAULT);
+    private final List<StoryClient> clients = StoryClient.atEachShard(story);
+    private final StoryClient client = clients.getFirst();
+
+    private void create(String options) {
+        assertThat(client.ask(("TABLE CREATE t max-bytes=" + KEYS_MAX * KEY_BYTES + " " + options).strip()))
+                .isEqualTo("+OK");
+        story.awaitRest();
+        story.pass(1);
+    }
+
+    private List<String> each(String prefix, int count, UnaryOperator<String> line) {
+        client.replies.clear();
+        client.ask(
+                IntStream.range(0, count).mapToObj(i -> line.apply(prefix + i)).toArray(String[]::new));
+        return List.copyOf(client.replies);
+    }
+
+    private static String set(String key) {
+        return "SET " + key + " " + "v".repeat(KEY_BYTES - key.length());
+    }
+
+    private void fill(String prefix, int count, String options) {
+        assertThat(each(prefix, count, key -> set(key) + options)).containsOnly("+OK");
+    }
+
+    private int count(String prefix, int count) {
+        story.pass(1);
+        return Collections.frequency(each(prefix, count, key -> "EXISTS " + key), ":1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lru", "lfu"})
+    void hotKeysUnderOneTagDisplaceUnreadKeysOfAllShards(String policy) {
+        create("evict=" + policy);
+        fill("t:cold", KEYS_MAX, "");
+        story.pass(1);
+        for (int i = 0; i < 400; i++)
+            assertThat(client.ask(set("t:{hot}" + i), "GET t:{hot}" + i)).startsWith("v");
+        assertThat(count("t:{hot}", 400)).isGreaterThan(390);
+        assertThat(count("t:cold", KEYS_MAX)).isBetween(160, 210);
+    }
+
+    @Test
+    void keysWithATimeToLiveMakeRoomOnOtherShards() {
+        create("evict=volatile-lru");
+        fill("t:cache", KEYS_MAX, " EX 100000");
+        fill("t:{kept}", 540, "");
+        assertThat(count("t:{kept}", 540)).isEqualTo(540);
+        assertThat(count("t:cache", KEYS_MAX)).isBetween(20, 60);
+    }
+
+    @Test
+    void oldKeysUnderOneTagGoBeforeNewKeysOfOtherShards() {
+        create("evict=lru");
+        fill("t:{old}", 500, "");
+        fill("t:new", 500, "");
+        assertThat(count("t:new", 500)).isEqualTo(500);
+        assertThat(count("t:{old}", 500)).isBetween(60, 100);
+    }
+
+    @Test
+    void warmerKeysGoIfTheColdestAreWatched() {
+        create("evict=lru");
+        fill("t:{watched}", 100, "");
+        for (int i = 0; i < 100; i++) clients.getLast().ask("WATCH t:{watched}" + i);
+        fill("t:new", 700, "");
+        assertThat(count("t:{watched}", 100)).isEqualTo(100);
+        assertThat(count("t:new", 700)).isBetween(440, 540);
+    }
+
+    @Test
+    void aFullTableTakesNoDataOfOthersAndItsQueueCanBeDrained() {
+        create("");
+        client.ask(
+                "SET other v",
+                "SADD others a",
+                "SET t:own v",
+                "RPUSH t:queue " + "job ".repeat(20).strip());
+        each("t:fill", KEYS_MAX + 100, CapacityStoryTest::set);
+        String allowed = "EVAL #!lua~flags=allow-oom\nSET~K1~A1 1 t:more ";
+        assertThat(client.ask(allowed + "v".repeat(1_000))).isEqualTo("+OK");
+        story.pass(1);
+        for (StoryClient each : clients) {
+            assertThat(each.ask("RENAME other t:taken")).contains("OOM");
+            assertThat(each.ask("MULTI", "SMOVE others t:taken a", "EXEC")).contains("OOM");
+            assertThat(each.ask("EXISTS other others t:taken")).isEqualTo(":2");
+            assertThat(each.ask("RENAME t:own t:two", "RENAME t:two t:own")).isEqualTo("+OK");
+            assertThat(each.ask("EVAL RPUSH~K2~job\nLPOP~K1 2 t:queue t:done")).contains("OOM");
+            assertThat(each.ask("EVAL #!lua\nLPOP~K1\nRPUSH~K2~job 2 t:queue t:done"))
+                    .contains("OOM");
+            assertThat(each.ask("EVAL LPOP~K1\nRPUSH~K2~job 2 t:queue t:done")).startsWith(":");
+        }
+        assertThat(client.ask("LLEN t:queue")).isEqualTo(":14");
+        assertThat(client.ask("RENAME t:own outside")).isEqualTo("+OK");
+    }
+
+    @Test
+    void anIdleTimeCountsFromTheLastUseThroughAnyShard() {
+        story.awaitRest();
+        client.ask("MSET a 1 b 1 c 1");
+        for (StoryClient each : clients) {
+            for (String use : List.of("GET a", "AT eventual GET a", "MGET a b", "EVAL INCR~a 0")) {
+                story.pass(2);
+                each.ask("EXISTS a", "TTL a", "TYPE a");
+                assertThat(each.ask("OBJECT IDLETIME a")).isEqualTo(":2");
+                each.ask(use);
+                assertThat(client.ask("OBJECT IDLETIME a")).as(use).isEqualTo(":0");
+            }
+        }
+        story.pass(3);
+        assertThat(client.ask("EVAL SLOW\nGET~c\nOBJECT~IDLETIME~a 0")).isEqualTo(":3");
+        assertThat(client.ask("MULTI", "OBJECT IDLETIME a", "MGET a c", "OBJECT IDLETIME a", "EXEC"))
+                .matches("\\[:3, .*, :0]");
+    }
+}
