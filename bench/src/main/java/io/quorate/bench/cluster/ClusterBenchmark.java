@@ -224,8 +224,10 @@ public final class ClusterBenchmark {
     /// @return false if the store refuses the operation
     private boolean prepare(Contender contender, Store store, ClusterRow.Loaded row, PrintStream progress)
             throws IOException {
-        Load.Operation operation = contender.load(row.load()).operation();
-        Set<Load.Operation> known = warm.computeIfAbsent(contender.host(), _ -> EnumSet.noneOf(Load.Operation.class));
+        Load load = contender.load(row.load());
+        Load.Operation operation = load.operation();
+        Set<Load.Operation> known = warm.computeIfAbsent(
+                load.isByKey() ? contender : contender.host(), _ -> EnumSet.noneOf(Load.Operation.class));
         if (known.contains(operation)) return true;
         Optional<String> refusal = store.prepare(operation);
         if (refusal.isPresent()) {
@@ -235,7 +237,11 @@ public final class ClusterBenchmark {
         known.add(operation);
         if (!options.warmUp().isZero()) {
             progress.println("warming up " + contender.title() + " for " + words(operation));
-            store.measure(new Load(operation, 64, 1), Duration.ZERO, options.warmUp(), 0);
+            store.measure(
+                    new Load(operation, 64, Math.min(load.pipeline(), 16), load.isByKey()),
+                    Duration.ZERO,
+                    options.warmUp(),
+                    0);
         }
         return true;
     }

@@ -61,6 +61,10 @@ final class ClusterRows {
                     "transfer 64",
                     new Load(Operation.TRANSFER, 64, 1),
                     List.of(Aim.rate(ETCD, 2), Aim.rate(QUORATE_WRITES, 0.25))),
+            ordered("SET", Operation.WRITE_ANYWHERE, 64, 16),
+            ordered("SET", Operation.WRITE_ANYWHERE, 4, 1_000),
+            ordered("GET", Operation.READ_ANYWHERE, 64, 16),
+            ordered("GET", Operation.READ_ANYWHERE, 4, 1_000),
             new ClusterRow.Loaded("MGET 10", new Load(Operation.READ_TEN, 64, 1), List.of()),
             new ClusterRow.Loaded("MGET 10 eventual", new Load(Operation.READ_TEN_EVENTUAL, 64, 1), List.of()),
             new ClusterRow.Loaded(
@@ -100,6 +104,14 @@ final class ClusterRows {
             new ClusterRow.Grown("growth"));
 
     private ClusterRows() {}
+
+    /// Pipelines over all partitions, with both values of `pipeline-order`.
+    private static ClusterRow ordered(String command, Operation operation, int connections, int pipeline) {
+        return new ClusterRow.Loaded(
+                "ordered " + command + " " + connections + " pipeline " + pipeline,
+                new Load(operation, connections, pipeline),
+                List.of(Aim.rate(Contender.QUORATE_BY_KEY, 0.6)));
+    }
 
     /// The rows with the given names.
     ///

@@ -15,6 +15,7 @@ enum Contender {
     QUORATE_AT_LEADERS("quorate, linearizable, direct port", "", ""),
     QUORATE_WITHOUT_ONCE("quorate, without ONCE", "", ""),
     QUORATE_WRITES("quorate, SET", "", ""),
+    QUORATE_BY_KEY("quorate, pipeline-order=key", "", ""),
     /// Another build of Quorate.
     BASELINE("quorate, baseline", "", ""),
     /// Driven through jetcd.
@@ -82,7 +83,8 @@ enum Contender {
     /// The contender whose running store this one uses: itself, unless Quorate is compared with itself.
     Contender host() {
         return switch (this) {
-            case QUORATE_LINEARIZABLE, QUORATE_AT_LEADERS, QUORATE_WITHOUT_ONCE, QUORATE_WRITES -> QUORATE;
+            case QUORATE_LINEARIZABLE, QUORATE_AT_LEADERS, QUORATE_WITHOUT_ONCE, QUORATE_WRITES, QUORATE_BY_KEY ->
+                QUORATE;
             default -> this;
         };
     }
@@ -96,14 +98,19 @@ enum Contender {
             case QUORATE_WRITES -> Load.Operation.WRITE;
             default -> ofRow.operation();
         };
-        return new Load(operation, ofRow.connections(), ofRow.pipeline());
+        return new Load(operation, ofRow.connections(), ofRow.pipeline(), this == QUORATE_BY_KEY);
     }
 
     /// Starts the store and writes all keys.
     Store start(Settings settings) throws IOException {
         return switch (this) {
-            case QUORATE, QUORATE_LINEARIZABLE, QUORATE_AT_LEADERS, QUORATE_WITHOUT_ONCE, QUORATE_WRITES, BASELINE ->
-                QuorateNodes.start(settings);
+            case QUORATE,
+                    QUORATE_LINEARIZABLE,
+                    QUORATE_AT_LEADERS,
+                    QUORATE_WITHOUT_ONCE,
+                    QUORATE_WRITES,
+                    QUORATE_BY_KEY,
+                    BASELINE -> QuorateNodes.start(settings);
             case ETCD -> EtcdNodes.start(settings);
             case REDIS_FSYNC -> RedisNodes.replicated(Durability.FSYNC, settings);
             case REDIS_BUFFERED -> RedisNodes.replicated(Durability.BUFFERED, settings);

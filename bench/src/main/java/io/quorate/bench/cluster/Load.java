@@ -4,11 +4,18 @@ package io.quorate.bench.cluster;
 ///
 /// @param connections number of connections, each with one pipeline in flight
 /// @param pipeline requests in a pipeline, at least 1
-record Load(Operation operation, int connections, int pipeline) {
+/// @param isByKey whether Quorate has `pipeline-order=key`
+record Load(Operation operation, int connections, int pipeline, boolean isByKey) {
+    Load(Operation operation, int connections, int pipeline) {
+        this(operation, connections, pipeline, false);
+    }
+
     /// A kind of request.
     enum Operation {
         /// Synced by a majority, or the closest equivalent of the store.
         WRITE,
+        /// As [#WRITE], through nodes that may have to ask another one.
+        WRITE_ANYWHERE,
         /// Held by a majority, and synced a second later.
         BUFFERED_WRITE,
         /// As [#BUFFERED_WRITE], through a Java client with one connection per node that all requests share.

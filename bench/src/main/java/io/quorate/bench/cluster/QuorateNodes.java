@@ -38,6 +38,7 @@ final class QuorateNodes implements RespStore.Routes {
     private static final String BUFFERED = "buffered";
 
     private static final Set<Load.Operation> THROUGH_ANY_NODE = Set.of(
+            Load.Operation.WRITE_ANYWHERE,
             Load.Operation.READ_ANYWHERE,
             Load.Operation.CAUSAL_READ,
             Load.Operation.TRANSFER,

@@ -30,6 +30,7 @@ final class QuorateStore implements Store {
     private final Settings settings;
     private final Set<LeaderlessTable> created = EnumSet.noneOf(LeaderlessTable.class);
     private final Map<String, JavaClient> javaClients = new TreeMap<>();
+    private boolean isByKey;
 
     /// @param directPorts direct ports of the nodes, in the order of the servers
     /// @param bufferedPrefix prefix of the keys in a table with `durability=buffered`
@@ -69,6 +70,12 @@ final class QuorateStore implements Store {
 
     @Override
     public Sample measure(Load load, Duration warmUp, Duration window, long seed) throws IOException {
+        if (load.isByKey() != isByKey) {
+            isByKey = load.isByKey();
+            try (var client = new RespClient(servers().getFirst().address(), ANSWER_MILLIS)) {
+                client.call("CONFIG", "SET", "pipeline-order", isByKey ? "key" : "connection");
+            }
+        }
         String client = JAVA_CLIENTS.get(load.operation());
         if (client == null) return resp.measure(load, warmUp, window, seed);
         return javaClient(client).measure(true, load.connections(), warmUp, window, seed, new Gauge(servers()));

@@ -93,7 +93,8 @@ record RespStore(List<ServerProcess> servers, Routes routes, int valueBytes, boo
 
     private Request request(Load.Operation operation) {
         return switch (operation) {
-            case WRITE, BUFFERED_WRITE, WRITE_W2_SYNCED, WRITE_W2, WRITE_W1 -> write(Request.set(valueBytes));
+            case WRITE, WRITE_ANYWHERE, BUFFERED_WRITE, WRITE_W2_SYNCED, WRITE_W2, WRITE_W1 ->
+                write(Request.set(valueBytes));
             case INCREMENT, COUNT -> write(Request.increment());
             case COUNT_ONCE -> Request.increment().behind(new Argument.Literal("ONCE"), new Argument.Token());
             case CAUSAL_READ -> Request.get().behind(new Argument.Literal("AT"), new Argument.Literal("causal"));
