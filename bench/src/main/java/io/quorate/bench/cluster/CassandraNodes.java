@@ -149,6 +149,7 @@ final class CassandraNodes implements Store {
                     BUFFERED_WRITE,
                     BUFFERED_WRITE_FROM_JAVA,
                     READ,
+                    WRITE_ANYWHERE,
                     READ_ANYWHERE,
                     LOCK,
                     CAUSAL_READ,
