@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-/// The keys that a transaction has used, and the idle times that it has asked for. A key is known by the hash code of
-/// its head.
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
+/// The keys that a transaction has used, and the idle times that it has asked for. A key is known by the hash code of
+/// its head.
 public final class KeyUses {
     private int[] used = new int[4];
     private int count;

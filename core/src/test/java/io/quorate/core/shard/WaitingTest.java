@@ -70,6 +70,11 @@ class WaitingTest {
                 node.store.isWarm = false;
                 yield waiting(node, node.connect().say("GET a"));
             }
+            case IDLE_TIMES -> {
+                Node node = Node.serving();
+                node.given("SET a 1");
+                yield waiting(node, after(node, reason, node.connect().say("OBJECT IDLETIME a")));
+            }
             case LEADER -> {
                 var cluster = new ShardCluster(Rules.ALL).lead(1, 1);
                 ClusterNode leader = cluster.node(1);

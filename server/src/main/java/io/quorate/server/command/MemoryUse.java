@@ -1,14 +1,14 @@
 package io.quorate.server.command;
 
 import io.quorate.core.shard.cache.Caches;
+import io.quorate.core.table.TableName;
+
 /// The memory that `INFO` and `MEMORY STATS` report.
 ///
 /// @param usedBytes the size of `default` if `maxmemory` bounds that, because alerts compare the two; else
 ///     `processBytes`
 /// @param datasetBytes that size, too; without a bound, the writes that the store lacks
 /// @param processBytes heap, buffers and the store's memory
-import io.quorate.core.table.TableName;
-
 record MemoryUse(long usedBytes, long peakBytes, long datasetBytes, long processBytes, long residentBytes) {
     static MemoryUse of(Host host, Totals all) {
         Facts facts = host.facts();

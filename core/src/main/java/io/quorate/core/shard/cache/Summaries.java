@@ -2,7 +2,6 @@ package io.quorate.core.shard.cache;
 
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.table.Eviction;
-/// The newest [Summary] of a table from each other shard.
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
+/// The newest [Summary] of a table from each other shard.
 final class Summaries {
     /// The age at which a summary is dropped: its shard has failed, or leads none of the table's partitions.
     private static final int KEPT_MILLIS = 2_500;

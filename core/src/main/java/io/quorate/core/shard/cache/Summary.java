@@ -5,6 +5,7 @@ import io.quorate.core.wire.ByteSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
+
 /// The state of a table on one shard, by which all shards agree on the keys to evict.
 ///
 /// @param growth the bytes that writes have added of late, fading
@@ -12,7 +13,6 @@ import java.util.stream.IntStream;
 /// @param usesInEpoch those on this shard
 /// @param keyCount the keys that may be evicted
 /// @param quantiles of the coldness of these keys, the coldest first; each is the least of an equal part of them
-
 record Summary(long growth, int epoch, long usesInEpoch, long keyCount, List<Long> quantiles) {
     static final Summary NONE = new Summary(0, 0, 0, 0, List.of());
 

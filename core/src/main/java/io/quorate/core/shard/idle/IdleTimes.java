@@ -11,13 +11,6 @@ import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
 import io.quorate.core.rpc.RequestId;
 import io.quorate.core.shard.request.Attachments.Tag;
-/// Notes the uses of keys, and finds the idle times that a run has missed. That run is dropped and repeated, as one
-/// that has missed rows.
-///
-/// ```
-/// question: | 1 u8 | request id | key u32 ... |
-/// answer:   | 2 u8 | request id | seconds ... |
-/// ```
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.Verdict;
@@ -34,6 +27,13 @@ import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
+/// Notes the uses of keys, and finds the idle times that a run has missed. That run is dropped and repeated, as one
+/// that has missed rows.
+///
+/// ```
+/// question: | 1 u8 | request id | key u32 ... |
+/// answer:   | 2 u8 | request id | seconds ... |
+/// ```
 public final class IdleTimes implements PeerService {
     private static final int QUESTION = 1;
     private static final int ANSWER = 2;

@@ -1,7 +1,6 @@
 package io.quorate.sim.cluster.all;
 
 import static org.assertj.core.api.Assertions.assertThat;
-/// Stories of tables with `max-bytes` whose keys or requests are skewed, and of idle times.
 
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.rule.Rules;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/// Stories of tables with `max-bytes` whose keys or requests are skewed, and of idle times.
 class CapacityStoryTest {
     private static final int KEY_BYTES = 200;
     private static final int KEYS_MAX = 600;
