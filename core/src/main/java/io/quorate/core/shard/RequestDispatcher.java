@@ -51,7 +51,7 @@ record RequestDispatcher(
         var distributed = new DistributedRun(features, responder);
         var router = new RequestRouter(shard, features, resolver, backpressure, local, distributed);
         var executor = new CommandExecutor(shard, features, router, new Committer(features, responder), observer);
-        var shared = new SharedTransactions(shard, features.order, new SharingStages(features, router, observer));
+        var shared = new SharedTransactions(shard, new SharingStages(features, router, observer));
         return new RequestDispatcher(shard, features, admission, router, executor, responder, shared);
     }
 

@@ -31,6 +31,9 @@ final class Candidates {
     /// Requests whose messages and records in a transaction cost as much as another round trip.
     private static final int REQUESTS_A_TRIP = 8;
 
+    /// Queued requests from which salted keys take part. A transaction holds all their parts, so other writers wait.
+    private static final int SALTED_QUEUE_MIN = 128;
+
     /// The groups of Redis's commands on keys.
     private static final List<String> GROUPS =
             List.of("string", "hash", "generic", "list", "set", "sorted-set", "stream", "bitmap", "hyperloglog", "geo");
@@ -38,7 +41,6 @@ final class Candidates {
     private final ShardContext shard;
     private final SharedTransactions.Stages stages;
     private final Connection connection;
-    private final boolean keepsOrder;
     private final Iterator<Connection.Incoming> queued;
     private final List<Member> members = new ArrayList<>();
 
@@ -57,10 +59,9 @@ final class Candidates {
 
     /// @param first has been admitted and routed; the others are its connection's queued requests
     /// @param countMax most requests to look at
-    Candidates(ShardContext shard, SharedTransactions.Stages stages, Request first, boolean keepsOrder, int countMax) {
+    Candidates(ShardContext shard, SharedTransactions.Stages stages, Request first, int countMax) {
         this.shard = shard;
         this.stages = stages;
-        this.keepsOrder = keepsOrder;
         connection = first.connection();
         queued = connection.incoming().stream().limit(countMax - 1).iterator();
         try {
@@ -139,7 +140,7 @@ final class Candidates {
     static boolean isShareable(Request request) {
         Command command = request.command();
         if (!request.options().prefixes().isEmpty() || command.is(Command.Flag.BLOCKING)) return false;
-        if (Step.kindOf(command) == Step.Kind.MESSAGE) return true;
+        if (Step.kindOf(command) == Step.Kind.MESSAGE || command.name().equals("counter|add")) return true;
         return !command.keys().isEmpty() && GROUPS.contains(command.docs().group());
     }
 
@@ -148,7 +149,7 @@ final class Candidates {
         for (byte[] argument : request.arguments()) bytes += argument.length;
         for (byte[] key : request.command().keysOf(request.arguments())) {
             Table table = shard.partitions().tableOf(key);
-            if (table.spread().isSalted()) return false;
+            if (table.spread().isSalted() && connection.incoming().size() < SALTED_QUEUE_MIN) return false;
             if (table.capacity().isBounded())
                 bytesMax = Math.min(bytesMax, table.capacity().bytesMax() / QUOTA_SHARE);
         }
@@ -177,7 +178,7 @@ final class Candidates {
             return;
         }
         Step step = target == null ? new Step(kind, -1, true, false) : Step.of(kind, target, target.mayWrite());
-        if (away.holdsUp(step, keepsOrder, shard.rules())) away.clear();
+        if (away.holdsUp(step, connection.keepsOrder(), shard.rules())) away.clear();
         if (target == null || target.partition().log().isServing()) return;
         if (away.isEmpty()) tripCount++;
         away.add(step);

@@ -10,18 +10,10 @@ import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.Verdict;
-import io.quorate.core.table.PipelineOrder;
 
 /// Has a request wait for those earlier ones of its connection that it must not overtake: see [Away].
 public record Order(ShardContext shard) {
     private static final Tag<Away> AWAY = new Tag<>();
-
-    /// True if a connection has the order `connection`.
-    boolean keepsOrder(Connection connection) {
-        return connection.kind() == Connection.Kind.PLAIN
-                && shard.partitions().pipelineOrder() == PipelineOrder.CONNECTION
-                && !connection.client().isOrderedByKey();
-    }
 
     /// Lets a routed request begin, or pauses it until the earlier ones are answered.
     public Verdict follow(Request request) {
@@ -30,7 +22,8 @@ public record Order(ShardContext shard) {
         if (away != null && !away.isEmpty()) {
             if (connection.heldCount() == 0) {
                 away.clear();
-            } else if (!isHarmless(request) && away.holdsUp(Step.of(request), keepsOrder(connection), shard.rules())) {
+            } else if (!isHarmless(request)
+                    && away.holdsUp(Step.of(request, shard.partitions()), connection.keepsOrder(), shard.rules())) {
                 shard.scheduler().awaitEarlier(request);
                 return TAKEN;
             }
@@ -57,6 +50,6 @@ public record Order(ShardContext shard) {
 
     /// Learns that other shards carry a request out, while its connection goes on.
     public void sentAway(Request request) {
-        request.connection().state(AWAY, Away::new).add(Step.of(request));
+        request.connection().state(AWAY, Away::new).add(Step.of(request, shard.partitions()));
     }
 }

@@ -79,12 +79,10 @@ public final class SharedTransactions {
     }
 
     private final ShardContext shard;
-    private final Order order;
     private final Stages stages;
 
-    public SharedTransactions(ShardContext shard, Order order, Stages stages) {
+    public SharedTransactions(ShardContext shard, Stages stages) {
         this.shard = shard;
-        this.order = order;
         this.stages = stages;
     }
 
@@ -94,7 +92,7 @@ public final class SharedTransactions {
         if (!connection.isBehind() || !mayBegin(first)) return first;
         Pace pace = connection.state(STATE, Pace::new);
         if (connection.dequeuedCount() < pace.singlyUntil) return first;
-        var candidates = new Candidates(shard, stages, first, order.keepsOrder(connection), pace.countMax);
+        var candidates = new Candidates(shard, stages, first, pace.countMax);
         Target terms = candidates.termsIfItPays();
         if (terms == null) {
             pace.singlyUntil = connection.dequeuedCount() + candidates.requestCount();
@@ -117,7 +115,7 @@ public final class SharedTransactions {
                 || MultiState.isWatching(connection)) return false;
         if (Candidates.isMulti(first.command())) return true;
         // With the order `key`, requests for single partitions do not wait for each other.
-        return (first.target().number() < 0 || order.keepsOrder(connection)) && Candidates.isShareable(first);
+        return (first.target().number() < 0 || connection.keepsOrder()) && Candidates.isShareable(first);
     }
 
     private static Reply run(Execution execution) {

@@ -1,8 +1,10 @@
 package io.quorate.core.shard.order;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Refusal;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Invocation;
 import io.quorate.core.shard.request.Request;
@@ -17,14 +19,14 @@ record Step(Kind kind, int partition, boolean isOrdered, boolean mayWrite) {
         /// Uses only the keys that it names.
         KEYS,
 
-        /// Has a script, which may use any key.
+        /// Has a script, which may use any key; or may use the parts of a salted key that it is not routed to.
         SCRIPT,
 
         /// Publishes a message, alone or in a transaction.
         MESSAGE
     }
 
-    static Step of(Request request) {
+    static Step of(Request request, Partitions partitions) {
         Command command = request.command();
         boolean mayWrite = MultiState.mayWrite(request);
         if (!request.hasTarget()) return new Step(Kind.KEYS, -1, command.isAboutAllKeys(), mayWrite);
@@ -32,7 +34,19 @@ record Step(Kind kind, int partition, boolean isOrdered, boolean mayWrite) {
         if (request.isExec()) {
             for (Invocation part : MultiState.partsOf(request)) kind = wider(kind, kindOf(part.command()));
         }
+        if (partitions.hasSalt() && goesToAnchor(request, partitions)) kind = Kind.SCRIPT;
         return of(kind, request.target(), mayWrite);
+    }
+
+    /// True for a `MULTI`, or a command such as `EXISTS`, with a salted key. The key's other requests go to its parts.
+    private static boolean goesToAnchor(Request request, Partitions partitions) {
+        if (!request.isExec() && !request.command().docs().group().equals("generic")) return false;
+        try {
+            return MultiState.keysOf(request).stream()
+                    .anyMatch(key -> partitions.tableOf(key).spread().isSalted());
+        } catch (Refusal _) {
+            return false; // the table is closed, so the request does nothing
+        }
     }
 
     static Step of(Kind kind, Target target, boolean mayWrite) {

@@ -5,6 +5,7 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.feature.Feature;
 import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.request.Attachments.Tag;
+import io.quorate.core.table.PipelineOrder;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
@@ -202,9 +203,19 @@ public final class Connection implements Caller {
         return waitsFor == WaitReason.DATA;
     }
 
+    /// True if the connection has the order `connection`.
+    public boolean keepsOrder() {
+        return kind == Kind.PLAIN && partitions.pipelineOrder() == PipelineOrder.CONNECTION && !client.isOrderedByKey();
+    }
+
     /// True if a request waits only because its connection uses several partitions.
     public boolean awaitsPartitions() {
-        return waitsFor == WaitReason.ORDER || waitsFor == WaitReason.TRANSACTION;
+        return (waitsFor == WaitReason.ORDER || waitsFor == WaitReason.TRANSACTION) && isInCluster();
+    }
+
+    /// True if requests may have to wait for other shards.
+    public boolean isInCluster() {
+        return !partitions.isAlone();
     }
 
     /// True if a request waits or has not begun: the next one may then run with other settings than the present ones.

@@ -137,8 +137,7 @@ public final class Scheduler {
     }
 
     /// Holds back a request that has not begun, and those behind it, until all earlier ones are answered. The request
-    /// is
-    /// then admitted anew. Its connection must have a held reply.
+    /// is then admitted anew. Its connection must have a held reply.
     public void awaitEarlier(Request request) {
         Runnable resume = pause(request.anew(), WaitReason.ORDER);
         request.connection().whenAnswered(() -> env.schedule(0, resume));

@@ -167,8 +167,7 @@ final class KeyCount implements PartitionObserver {
     }
 
     /// Counts the other keys instead, if the parts have changed under a search that does not remember them. As in
-    /// `SCAN`,
-    /// each key counts once that exists throughout.
+    /// `SCAN`, each key counts once that exists throughout.
     private record Walk(RowKey from, long count) implements Continuation {
         @Override
         public Reply run(Execution execution) {

@@ -15,11 +15,14 @@ import io.quorate.core.partition.KeySpan;
 import io.quorate.core.shard.partition.PartitionObserver;
 import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.request.Attachments.Tag;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.store.Key;
 import io.quorate.core.table.Table;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,6 +43,17 @@ public final class Salt implements Execution.Interceptor {
 
     /// Number of a counter's parts whose leaders are compared for each addition.
     private static final int CHOICES = 4;
+
+    private static final int STREAK_MAX = 32;
+    private static final Tag<Streak> STREAK = new Tag<>();
+
+    /// A connection's latest additions, as far as they went to the same part.
+    private static final class Streak {
+        private byte[] key = {};
+        private byte[] part = {};
+        private long version;
+        private int count;
+    }
 
     private final Partitions partitions;
     private final Supplier<CommandTable> commands;
@@ -159,11 +173,29 @@ public final class Salt implements Execution.Interceptor {
             return places.size() == 1 ? parts.get(places.firstKey()) : null;
         }
         if (form.kind() != Form.Kind.ADDITION) return null;
-        if (!request.connection().isNode()) return nextPart(parts);
+        if (!request.connection().isNode()) return partFor(request.connection(), parts);
         return parts.all().stream()
                 .filter(part -> partitions.isIn(request.partition(), part))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /// A pipeline in order waits at each change of the partition, so its additions stay with one part for a while.
+    private byte[] partFor(Connection connection, Parts parts) {
+        if (!connection.keepsOrder()) return nextPart(parts);
+        Streak streak = connection.state(STREAK, Streak::new);
+        boolean goesOn = connection.unansweredCount() > 0
+                && streak.count < STREAK_MAX
+                && streak.version == partitions.version()
+                && Arrays.equals(streak.key, parts.key());
+        if (!goesOn) {
+            streak.key = parts.key();
+            streak.part = nextPart(parts);
+            streak.version = partitions.version();
+            streak.count = 0;
+        }
+        streak.count++;
+        return streak.part;
     }
 
     /// Of a few parts, the one whose leader has waited longest for an addition. So nodes get equal shares, however many

@@ -59,8 +59,7 @@ public final class SessionCommands {
     }
 
     /// Makes a read eventual, on a copy that shows a write. Unlike a causal read, it is not refused if a failover has
-    /// cut
-    /// the write off, or if the leader is not heard.
+    /// cut the write off, or if the leader is not heard.
     public static byte[][] afterWrite(long origin, int partition, Position write, byte[][] read) {
         SessionMark needs = SessionMark.NONE.with(new SessionMark.Point(write, false));
         return LevelCommands.at(Levels.word(ReadLevel.EVENTUAL), after(origin, partition, needs, read));

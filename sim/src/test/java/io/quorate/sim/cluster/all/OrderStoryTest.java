@@ -194,4 +194,35 @@ class OrderStoryTest {
             assertThat(replies.getLast()).startsWith("-UNCERTAIN");
         });
     }
+
+    @Test
+    void theRequestsToASaltedKeyStayInOrderWithTheOrderKey() {
+        Story story = story(Rules.ALL, PipelineOrder.KEY);
+        story.ask("TABLE CREATE s salt=5");
+        story.awaitRest();
+        StoryClient client = StoryClient.atEachShard(story).getFirst();
+        for (String key : each(KEYS, i -> "s:" + i)) {
+            assertThat(client.ask("SADD " + key + " a", "EXISTS " + key)).isEqualTo(":1");
+            assertThat(client.ask("MULTI", "SREM " + key + " a", "EXEC", "SISMEMBER " + key + " a"))
+                    .isEqualTo(":0");
+        }
+    }
+
+    @Test
+    void aLongPipelineOnASaltedKeyTakesFewCommits() {
+        Story story = story(Rules.ALL, PipelineOrder.CONNECTION);
+        story.ask("TABLE CREATE s salt=5");
+        story.awaitRest();
+        StoryClient client = StoryClient.atEachShard(story).getFirst();
+        for (String write : List.of("COUNTER ADD s:counter ", "SADD s:set ")) {
+            long began = story.run.nowNanos();
+            for (int i = 1; i <= 50; i++) client.ask(write + -i);
+            long singly = story.run.nowNanos() - began;
+
+            began = story.run.nowNanos();
+            client.ask(each(500, i -> write + i));
+            assertThat(story.run.nowNanos() - began).as(write).isLessThan(singly);
+        }
+        assertThat(askAll(client, "GET s:counter", "SCARD s:set")).containsExactly("123475", ":550");
+    }
 }
