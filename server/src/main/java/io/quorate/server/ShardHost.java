@@ -57,6 +57,7 @@ import io.quorate.server.net.ClientConnection;
 import io.quorate.server.net.Clients;
 import io.quorate.server.net.EventLoopEnv;
 import io.quorate.server.net.Listener;
+import io.quorate.server.net.NearCache;
 import io.quorate.server.net.Revocations;
 import io.quorate.server.net.ShardThreads;
 import io.quorate.server.script.LateInterpreter;
@@ -189,6 +190,7 @@ final class ShardHost implements Figures {
         engine = maker.make(new ShardTerms(
                 env, commands(configuration), services, shardConfig(configuration, shardCount), new Observed()));
         engine.newQueue(env).ifPresent(clients::admitBy);
+        engine.wholeCluster().ifPresent(cluster -> cluster.receiveRedirected(new NearCache.Receivers(clients)));
         engine.clusterNode().ifPresent(node -> node.runtime().backup().uploads().sendTo(backups.s3()));
         if (shardCount > 1)
             engine.clusterNode().ifPresent(node -> clients.beforeReplies(node.runtime()::beforeReplies));

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -128,13 +130,56 @@ class ClientIdsClusterTest {
     }
 
     @Test
-    void aRedirectionToAnotherNodeIsRefusedWithTheReason() throws IOException {
-        try (var receiver = new LineClient(cluster.port(0));
-                var near = new LineClient(cluster.port(0));
-                var far = new LineClient(cluster.port(1))) {
-            String request = "CLIENT TRACKING ON REDIRECT " + idOf(receiver);
-            assertThat(near.ask(request, 1)).isEqualTo("+OK");
-            assertThat(far.ask(request, 1)).startsWith("-ERR The client ID you want redirect to belongs to node n1:");
+    void invalidationsAreRedirectedFromEveryNode() throws IOException {
+        for (int node = 0; node < NODES; node++) {
+            try (var receiver = new LineClient(cluster.port(0));
+                    var reader = new LineClient(cluster.port(node))) {
+                long id = idOf(receiver);
+                String request = "CLIENT TRACKING ON REDIRECT " + id;
+                receiver.ask("SUBSCRIBE __redis__:invalidate", ":1");
+                assertThat(reader.ask(request, 1)).isEqualTo("+OK");
+                assertThat(reader.served("GET cached" + node)).isEqualTo("$-1");
+                assertThat(reader.served("SET cached" + node + " 1")).isEqualTo("+OK");
+                receiver.awaitLine("cached" + node);
+
+                assertThat(reader.ask("CLIENT KILL ID " + id, 1)).isEqualTo(":1");
+                reader.askUntil(request, 1, "-ERR The client ID you want redirect to does not exist");
+            }
+        }
+    }
+
+    private static String writes(String prefix, int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> "SET " + prefix + i + " 1")
+                .collect(Collectors.joining("\r\n"));
+    }
+
+    @Test
+    void aPipelineIsCarriedOutAfterItsClientHasLeft() throws IOException {
+        try (var other = new Jedis("127.0.0.1", cluster.port(0), 0)) {
+            long id;
+            try (var leaving = new LineClient(cluster.port(0))) {
+                id = idOf(leaving);
+                leaving.send(writes("l", 150));
+            }
+            while (!other.clientList(id).isEmpty()) Thread.onSpinWait();
+            assertThat(other.keys("l*")).hasSize(150);
+        }
+    }
+
+    /// Requests that share a transaction have one time, and so one deadline.
+    @Test
+    void aPipelineOfATrackingClientSharesTransactionsAndIsTracked() throws IOException {
+        try (var client = new LineClient(cluster.port(0));
+                var other = new Jedis("127.0.0.1", cluster.port(0), 0)) {
+            client.ask("HELLO 3\r\nCLIENT TRACKING ON", "+OK");
+            client.ask(writes("t", 200).replace(" 1", " 1 EX 1000") + "\r\nSET own old\r\nGET own", "old");
+            assertThat(IntStream.range(0, 200)
+                            .mapToLong(i -> other.pexpireTime("t" + i))
+                            .distinct())
+                    .hasSizeLessThan(30);
+            other.set("own", "new");
+            client.awaitLine("own");
         }
     }
 }

@@ -48,7 +48,9 @@ public enum MessageKind {
     TURNS(148),
 
     /// The idle times of keys.
-    IDLE_TIMES(149);
+    IDLE_TIMES(149),
+    /// Invalidations for a client of another node.
+    REDIRECTIONS(150);
 
     /// The lowest code of a service.
     public static final int FIRST_CODE = 130;

@@ -27,8 +27,7 @@ import java.util.stream.Collectors;
 ///
 /// ```
 /// request:  | 1 u8 | start of the asking process | number | count | argument, sized | ...
-/// answer:   | 2 u8 | start of the asking process | number | clients found | error, or empty | [list of clients, sized]
-/// |
+/// answer:   | 2 u8 | start of the asking process | number | clients found | error, or empty | [list, sized] |
 /// ```
 ///
 /// All methods are called on the shard's thread.

@@ -112,8 +112,7 @@ public final class Exchange {
     }
 
     /// Runs a task once all nodes count this shard's subscriptions as they are now; perhaps inside the call. A node
-    /// that
-    /// does not answer delays it by half a second, and later tasks not at all.
+    /// that does not answer delays it by half a second, and later tasks not at all.
     public void whenCounted(Runnable task) {
         if (neighbours == null) task.run();
         else neighbours.whenCounted(task);

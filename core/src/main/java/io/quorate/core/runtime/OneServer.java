@@ -2,6 +2,7 @@ package io.quorate.core.runtime;
 
 import io.quorate.core.census.KeyCensus;
 import io.quorate.core.clients.ClientIds;
+import io.quorate.core.clients.Redirections;
 import io.quorate.core.clients.RemoteClients;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Reply;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Lets commands that name no key, such as `INFO` and `CLIENT UNBLOCK`, see the whole cluster as one server.
 final class OneServer implements WholeCluster {
@@ -31,10 +33,13 @@ final class OneServer implements WholeCluster {
     private final SlotMap map;
     private final KeyCensus census;
     private final RemoteClients clients;
+    private final ShardEnv env;
+    private @Nullable Redirections redirections;
 
     OneServer(ShardEnv env, Node node, ClusterShard shard, SlotMap map, Exchange exchange) {
         ProcessId process = node.process();
         self = process.node();
+        this.env = env;
         this.node = node;
         this.map = map;
         census = new KeyCensus(env, new Counted(shard.counts()), node.replicas()::carry);
@@ -59,7 +64,7 @@ final class OneServer implements WholeCluster {
 
     @Override
     public void askNodeOf(long client, byte[][] request, Consumer<Reply> then) {
-        clients.ask(nodesOf(client).stream().map(ShardId::first).toList(), request, then);
+        clients.ask(shardsOf(client), request, then);
     }
 
     @Override
@@ -70,6 +75,20 @@ final class OneServer implements WholeCluster {
     @Override
     public void askOthers(byte[][] request, Consumer<List<Reply>> then) {
         clients.askAll(listeners().stream().map(ShardId::first).toList(), request, then);
+    }
+
+    @Override
+    public void receiveRedirected(Redirections.Receivers receivers) {
+        redirections = new Redirections(node.process(), env, this::shardsOf, receivers, node.replicas()::carry);
+    }
+
+    @Override
+    public Optional<Redirections> redirections() {
+        return map.hasLevel(FeatureLevel.ONE_REDIS) ? Optional.ofNullable(redirections) : Optional.empty();
+    }
+
+    private List<ShardId> shardsOf(long client) {
+        return nodesOf(client).stream().map(ShardId::first).toList();
     }
 
     private List<NodeId> nodesOf(long client) {

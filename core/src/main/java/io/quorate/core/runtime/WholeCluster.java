@@ -1,5 +1,6 @@
 package io.quorate.core.runtime;
 
+import io.quorate.core.clients.Redirections;
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.partition.KeyCounts;
 import java.util.List;
@@ -27,4 +28,10 @@ public interface WholeCluster {
     ///
     /// @param then see [io.quorate.core.clients.RemoteClients#askAll]
     void askOthers(byte[][] request, Consumer<List<Reply>> then);
+
+    /// Lets this node's clients take the invalidations for those of other nodes. Called once, at the start.
+    void receiveRedirected(Redirections.Receivers receivers);
+
+    /// Empty while the cluster's feature level is too low.
+    Optional<Redirections> redirections();
 }

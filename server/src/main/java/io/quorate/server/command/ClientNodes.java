@@ -58,7 +58,7 @@ final class ClientNodes {
     /// A reply that needs other nodes. They are asked once the run counts, and its writes are acknowledged.
     ///
     /// @param standIn see [Reply.Later#deferred]
-    private static Reply later(Execution execution, Reply standIn, Consumer<Consumer<Reply>> ask) {
+    static Reply later(Execution execution, Reply standIn, Consumer<Consumer<Reply>> ask) {
         if (execution.partition() < 0 && !execution.transaction().spansPartitions()) {
             var reply = new Reply.Later();
             execution.effect(() -> ask.accept(reply::complete));

@@ -4,11 +4,13 @@ import static io.quorate.core.command.Command.Flag.LOADING;
 import static io.quorate.core.command.Command.Flag.NOSCRIPT;
 import static io.quorate.core.command.Command.Flag.STALE;
 
+import io.quorate.core.clients.Redirections;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.tracking.Tracker;
 import io.quorate.core.tracking.Tracker.Choice;
 import io.quorate.server.net.ClientConnection;
@@ -84,11 +86,32 @@ final class TrackingCommands {
         if (!isOn && !Arguments.is(execution, 2, "OFF")) throw new Refusal(Errors.SYNTAX);
         NearCache cache = cacheOf(execution);
         Tracker.Mode mode = mode(execution, cache.tracker());
+        if (ClientNodes.otherNodeOf(host, mode.redirection()).isPresent())
+            return trackElsewhere(execution, cache, mode);
         execution.effect(() -> {
-            if (isOn) cache.begin(mode);
+            if (isOn) cache.begin(mode, null);
             else cache.end();
         });
         return Reply.OK;
+    }
+
+    /// Begins once the receiver's node expects the invalidations, and so would notice their loss.
+    private Reply trackElsewhere(Execution execution, NearCache cache, Tracker.Mode mode) {
+        Redirections redirections = host.wholeCluster()
+                .flatMap(WholeCluster::redirections)
+                .orElseThrow(
+                        () -> new Refusal(
+                                "ERR The client ID you want redirect to belongs to another node: until `quorate upgrade finish`, open both connections to the same node"));
+        return ClientNodes.later(
+                execution,
+                Reply.OK,
+                then -> redirections.open(
+                        mode.redirection(),
+                        stream -> {
+                            cache.begin(mode, stream);
+                            then.accept(Reply.OK);
+                        },
+                        then));
     }
 
     private Tracker.Mode mode(Execution execution, Tracker tracker) {
@@ -103,7 +126,7 @@ final class TrackingCommands {
             if (Arguments.is(execution, place, "REDIRECT") && hasMore) {
                 if (redirection != 0) throw new Refusal("ERR A client can only redirect to a single other client");
                 redirection = Arguments.integer(execution, ++place, Errors.NOT_AN_INTEGER);
-                refuseUnlessHere(redirection);
+                refuseIfUnknown(redirection);
             } else if (Arguments.is(execution, place, "BCAST")) {
                 isBroadcast = true;
             } else if (Arguments.is(execution, place, "OPTIN")) {
@@ -143,13 +166,9 @@ final class TrackingCommands {
         return new Tracker.Mode(prefixes, choice, ignoresOwn, redirection);
     }
 
-    /// An invalidation must not be lost unnoticed, as it could be on its way to another node.
-    private void refuseUnlessHere(long receiver) {
-        if (host.clients().node().find(receiver) != null) return;
-        throw new Refusal(ClientNodes.otherNodeOf(host, receiver)
-                .map(node -> "ERR The client ID you want redirect to belongs to node " + node
-                        + ": open both connections to the same node, or use RESP3 without REDIRECT")
-                .orElse("ERR The client ID you want redirect to does not exist"));
+    private void refuseIfUnknown(long receiver) {
+        if (host.clients().node().find(receiver) == null
+                && ClientNodes.otherNodeOf(host, receiver).isEmpty()) throw new Refusal(Redirections.NO_RECEIVER);
     }
 
     /// The prefixes that a client has, and new ones; no two may have keys in common.

@@ -20,6 +20,7 @@ import io.quorate.server.guard.Audit;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.resp.ParsedAhead;
 import io.quorate.server.resp.ProtocolException;
+import io.quorate.server.resp.ReplyEncoder;
 import io.quorate.server.stats.Traffic;
 import java.util.Optional;
 import java.util.Set;
@@ -130,25 +131,39 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         takeInput();
-        intake.stop();
         // Redis carries out a pipeline as it reads it, so a client may send one and leave.
-        isFinishing = !isDismissed && connection.awaitsPartitions();
+        boolean hasBacklog =
+                connection.awaitsPartitions() || !connection.incoming().isEmpty() || !intake.isEmpty();
+        isFinishing = !isDismissed && connection.isInCluster() && hasBacklog && isBusy();
         if (isFinishing) {
             shard.leaves(connection);
-            intake.drop();
             inputOverSecond = clients.second();
         } else {
             end();
         }
     }
 
+    /// True if requests are under way or await their turn. A pop that waits for data does not count.
+    private boolean isBusy() {
+        return connection.busyCount() > 0 || connection.unansweredCount() == 0 && throttle.isWaiting();
+    }
+
+    /// Goes on with the input of a client that has gone.
+    private void drain() {
+        throttle.holds(connection.busyCount());
+        resume();
+        if (isFinishing && !isBusy()) finish();
+    }
+
     /// Forgets a client that has gone, in a task of its own as after the close of a socket.
     private void finish() {
         isFinishing = false;
+        intake.stop();
         if (context != null) context.executor().execute(this::end);
     }
 
     private void end() {
+        intake.stop();
         clients.subscriptions().forget(subscriber);
         clients.monitors().end(this);
         nearCache.leave();
@@ -225,7 +240,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /// Starts or stops reading the socket. Netty is called only for a change, which costs an atomic operation.
     private void readSocket(boolean isWanted) {
         ChannelHandlerContext ctx = context;
-        if (ctx == null || isReading == isWanted) return;
+        if (ctx == null || isReading == isWanted || isFinishing) return;
         isReading = isWanted;
         if (relay == null) ctx.channel().config().setAutoRead(isWanted);
         else relay.read(isWanted);
@@ -282,9 +297,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     public void reply(Reply reply) {
         if (reply instanceof Reply.Error error) clients.traffic().failed(error.text());
         intake.stopwatch().replied(reply, state.lastCommand);
-        long bytes = outlet.add(reply);
+        if (isFinishing) inputOverSecond = clients.second();
+        long bytes = isFinishing ? 0 : outlet.add(reply);
+        intake.answered(bytes > 0 ? bytes : ReplyEncoder.weight(reply));
         if (bytes > 0) {
-            intake.answered(bytes);
             throttle.spend(0, bytes);
             if (isStranger && clients.strangers().hasHadEnough(this, reply)) {
                 farewell = new Reply.Closing(Strangers.ENOUGH);
@@ -350,7 +366,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /// Sends a message that is no reply.
     void push(Reply message) {
-        if (intake.isStopped()) return;
+        if (intake.isStopped() || isFinishing) return;
         if (!inbox.keeps(message)) outlet.add(message);
         long max = takesMessages()
                 ? clients.limits().subscriberBytesMax()
@@ -368,7 +384,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /// Writes as many waiting replies as the socket takes, then continues to read if that is allowed.
     void flush() {
         isListedForFlush = false;
-        if (isFinishing && connection.busyCount() == 0) finish();
+        if (isFinishing) drain();
         ChannelHandlerContext ctx = context;
         if (ctx == null || !ctx.channel().isActive()) return;
         throttle.holds(connection.busyCount());
@@ -617,9 +633,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     /// Seconds since the client closed its sending side, if it waits for replicas or data, which may take for ever;
-    /// or since it has gone, if its requests go on. Else 0.
+    /// or since its last reply, if it has gone and its requests go on. Else 0.
     long lingeringSeconds() {
-        if (isFinishing) return connection.busyCount() == 0 ? Long.MAX_VALUE : clients.second() - inputOverSecond;
+        if (isFinishing) return isBusy() ? clients.second() - inputOverSecond : Long.MAX_VALUE;
         Command last = state.lastCommand;
         boolean isWaiting = isAbandoned() || last != null && last.name().startsWith("wait") && !isAnswered();
         return isInputOver && isWaiting && outlet.isIdle() ? clients.second() - inputOverSecond : 0;

@@ -75,6 +75,7 @@ public final class Clients {
     /// Seconds since the start: a clock that is free to read.
     private long second;
     private long lastMisuseSecond = -1;
+    private boolean isStopping;
 
     /// Null on a single node.
     private @Nullable AdmissionQueue queue;
@@ -238,12 +239,17 @@ public final class Clients {
 
     /// Accepts no more requests; requests in progress are answered.
     public void stopReading() {
+        isStopping = true;
         for (ClientConnection client : all()) client.stopReading();
     }
 
     /// Disconnects every client once it has read the replies to its requests.
     public void closeAll() {
         for (ClientConnection client : all()) client.closeWhenTaken();
+    }
+
+    boolean isStopping() {
+        return isStopping;
     }
 
     /// The limits on the number of connections.

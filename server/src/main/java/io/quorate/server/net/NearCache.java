@@ -1,5 +1,8 @@
 package io.quorate.server.net;
 
+import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.command.Command;
+import io.quorate.core.clients.Redirections;
 import io.quorate.core.acl.Account;
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.Shard;
@@ -27,6 +30,11 @@ public final class NearCache implements Tracker.Inbox {
     private @Nullable Account account;
     /// True once the client has sent `CLIENT TRACKING`, which may not have run yet.
     private boolean hasAsked;
+    /// True if a request that has not run may change how the next ones are tracked.
+    private boolean isUnsettled;
+
+    /// The way to the connection that takes the messages, if another node has it.
+    private Redirections.@Nullable Stream stream;
 
     NearCache(Clients clients, Shard shard, Connection connection, ClientConnection client) {
         this.clients = clients;
@@ -45,7 +53,15 @@ public final class NearCache implements Tracker.Inbox {
     }
 
     /// Begins to track, or changes how.
-    public void begin(Tracker.Mode mode) {
+    ///
+    /// @param elsewhere null unless the messages go to a client of another node
+    public void begin(Tracker.Mode mode, Redirections.@Nullable Stream elsewhere) {
+        endStream();
+        stream = elsewhere;
+        if (connection.isClosed()) {
+            endStream();
+            return;
+        }
         isRedirectionBroken = false;
         account = shard.rights().accountOf(connection);
         tracking().begin(tracker, mode);
@@ -61,11 +77,18 @@ public final class NearCache implements Tracker.Inbox {
     /// Ends tracking.
     public void end() {
         tracking().end(tracker);
+        endStream();
+    }
+
+    private void endStream() {
+        if (stream != null) stream.end();
+        stream = null;
     }
 
     /// Forgets the client, which has disconnected.
     void leave() {
         tracking().leave(tracker);
+        if (!clients.isStopping()) endStream(); // else the receiver is disconnected too, as by one server
     }
 
     /// True if the connection that takes the messages has gone.
@@ -76,14 +99,20 @@ public final class NearCache implements Tracker.Inbox {
     // ---- Requests ----
 
     /// True if the next request may be passed on. Its reads are noted at that moment, so the requests before it must
-    /// have run: they may switch tracking on, choose the next read, or end a transaction.
+    /// have run: they may switch tracking on, choose the next read, or end a transaction. Commands on keys do none
+    /// of that, and may queue up to share a transaction. If one of them invalidates a later read early, a cluster goes
+    /// on tracking the key.
     boolean mayGoOn() {
-        return !hasAsked || !connection.isBehind();
+        return !hasAsked || !connection.isBehind() || !isUnsettled && connection.awaitsPartitions();
     }
 
     /// Passes a request of the client to the shard.
     void carryOut(byte[][] request) {
         if (request.length > 2 && is(request[0], "client") && is(request[1], "tracking")) hasAsked = true;
+        if (hasAsked) {
+            Command command = shard.commands().find(request[0]);
+            isUnsettled = command == null || command.keys().isEmpty() || MultiState.isOpen(connection);
+        }
         tracking().receive(shard, connection, tracker, request);
     }
 
@@ -101,12 +130,12 @@ public final class NearCache implements Tracker.Inbox {
         List<byte[]> known = its.hasAllRights()
                 ? keys
                 : keys.stream().filter(key -> its.mayKnow(key, rights.tables())).toList();
-        if (!known.isEmpty()) send(Reply.bulks(known));
+        if (!known.isEmpty()) send(known);
     }
 
     @Override
     public void dropAll() {
-        send(Reply.NULL_ARRAY);
+        send(List.of());
     }
 
     /// Lettuce's near cache keeps its values after a message without names.
@@ -125,14 +154,36 @@ public final class NearCache implements Tracker.Inbox {
         return connection.heldCount();
     }
 
-    private void send(Reply keys) {
+    /// @param keys empty for all keys
+    private void send(List<byte[]> keys) {
         Tracker.Mode mode = tracker.mode();
-        if (mode == null) return;
+        if (mode == null || stream != null && stream.send(keys)) return;
         ClientConnection receiver = receiver(mode);
         if (receiver != null) receiver.onItsShard(clients, () -> push(receiver, keys));
     }
 
-    private static void push(ClientConnection receiver, Reply keys) {
+    /// The clients of this node, as they take the messages for clients of other nodes.
+    public record Receivers(Clients clients) implements Redirections.Receivers {
+        @Override
+        public boolean has(long id) {
+            return clients.node().find(id) != null;
+        }
+
+        @Override
+        public void invalidate(long id, List<byte[]> keys) {
+            ClientConnection receiver = clients.node().find(id);
+            if (receiver != null) receiver.onItsShard(clients, () -> push(receiver, keys));
+        }
+
+        @Override
+        public void disconnect(long id) {
+            ClientConnection receiver = clients.node().find(id);
+            if (receiver != null) receiver.onItsShard(clients, receiver::close);
+        }
+    }
+
+    private static void push(ClientConnection receiver, List<byte[]> names) {
+        Reply keys = names.isEmpty() ? Reply.NULL_ARRAY : Reply.bulks(names);
         if (receiver.protocol() >= 3) {
             receiver.push(new Reply.Push(List.of(INVALIDATE, keys)));
         } else if (receiver.subscriber().isSubscribed()) {
