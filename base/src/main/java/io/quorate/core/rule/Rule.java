@@ -425,8 +425,10 @@ public enum Rule {
     WATCH_IS_CHECKED_UNDER_HOLD(Part.TRANSACTION, "ignore the watches in other partitions"),
     /// A change of a reserved key makes its build start again (B1).
     CHANGE_RESTARTS_BUILD(Part.TRANSACTION, "go on with a value whose source has changed, or whose rows were flushed"),
-    /// The partition of a value that was built in pieces is the home of the transaction that installs it (B2).
-    BUILT_AT_HOME(Part.TRANSACTION, "an intent names pieces, which the next leader sweeps"),
+    /// An intent that installs a value which was built in pieces holds the row that buries the value (B2).
+    INTENT_HOLDS_PIECES(Part.TRANSACTION, "an intent names pieces, which the next leader sweeps"),
+    /// A `MULTI` or a script takes a value only if it was built from the inputs of this run (B4).
+    PREBUILT_FROM_SAME_INPUTS(Part.TRANSACTION, "install a value that was built from the writes of a dropped run"),
     /// Writers of a reserved key wait (B3).
     WRITER_AWAITS_BUILD(Part.TRANSACTION, "writes make a build start again and again"),
     /// A transaction about all keys holds whole partitions (T21).

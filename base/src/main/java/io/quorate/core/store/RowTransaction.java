@@ -1,5 +1,6 @@
 package io.quorate.core.store;
 
+import java.util.function.Consumer;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.util.ArrayList;
@@ -57,6 +58,10 @@ abstract sealed class RowTransaction permits Transaction {
     Predicate<byte[]> owned;
 
     private int generationCount;
+
+    /// The generation of each new collection from now on; 0 if each gets its own.
+    private long fixedGeneration;
+
     private long seenLsn;
     private long readBytes;
 
@@ -434,7 +439,29 @@ abstract sealed class RowTransaction permits Transaction {
     /// A generation is a hybrid time, and each hybrid time is given out once. The write set records the times that
     /// a transaction uses beyond its own.
     public final long newGeneration() {
+        if (fixedGeneration != 0) return fixedGeneration;
         return rules.hold(Rule.GENERATION_IS_NEW) ? firstGeneration() + generationCount++ : 1;
+    }
+
+    /// Has a dropped run build one more collection, under a generation that is given out already.
+    public final void buildUnder(long generation) {
+        fixedGeneration = generation;
+    }
+
+    /// Passes on this transaction's changes to the elements of a collection, in order.
+    ///
+    /// @param buried names the collection: see [Key#buried(long)]
+    public final void forEachChange(RowKey buried, Consumer<WriteSet.Change.OfRow> each) {
+        if (writes == null) return;
+        writes.range(Key.elementsOf(buried, false), Key.elementsOf(buried, true))
+                .forEachRemaining(row -> each.accept(OrderedStore.isAbsent(row.value())
+                        ? new WriteSet.Change.Delete(row.key)
+                        : new WriteSet.Change.Put(row.key, row.value())));
+    }
+
+    /// True if this transaction has set or deleted a row.
+    public final boolean hasChanged(RowKey row) {
+        return written(row) != null;
     }
 
     private long firstGeneration() {

@@ -33,4 +33,9 @@ public record Copying(Key from, Head head, Key to, long generation, byte[] next)
         byte[] behind = ElementRows.behind(found.getLast().key());
         return new Progress(made, new Copying(from, head, to, into, behind));
     }
+
+    @Override
+    public Head resultLike(Head made) {
+        return head.withGeneration(made.generation());
+    }
 }

@@ -21,4 +21,9 @@ public interface Making {
     default long keptBytes() {
         return 0;
     }
+
+    /// The result of this work, given that of the same work on keys with other deadlines.
+    default Head resultLike(Head made) {
+        return made;
+    }
 }

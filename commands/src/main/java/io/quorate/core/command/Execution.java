@@ -57,6 +57,8 @@ public final class Execution {
 
     private @Nullable Object draft;
     private @Nullable Held held;
+    private @Nullable Prebuilt prebuilt;
+    private boolean hasBuiltWhole;
 
     /// State that the commands of a transaction share, and that must be freed whether or not their run counts.
     public interface Held {
@@ -205,6 +207,27 @@ public final class Execution {
     /// True for a part of a run that requests [share][#share].
     public boolean isShared() {
         return outer == null ? isShared : outer.isShared();
+    }
+
+    /// Lets the parts of this run have their large values built in pieces; null has them built whole.
+    public void buildWith(@Nullable Prebuilt values) {
+        prebuilt = values;
+    }
+
+    /// Notes that a part of the run builds a large value whole, which could be [Prebuilt].
+    public void buildsWhole() {
+        if (outer == null) hasBuiltWhole = true;
+        else outer.buildsWhole();
+    }
+
+    /// See [#buildsWhole].
+    public boolean hasBuiltWhole() {
+        return hasBuiltWhole;
+    }
+
+    /// See [#buildWith].
+    public @Nullable Prebuilt prebuilt() {
+        return outer == null ? prebuilt : outer.prebuilt();
     }
 
     /// True if the command may return [Reply.Continued], and so work in pieces.

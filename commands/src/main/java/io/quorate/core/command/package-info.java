@@ -5,7 +5,7 @@
 /// that declaration. [Execution] is the context in which a command's body runs. Semantics, error texts and edge cases
 /// are those of Redis 7.4.
 ///
-/// May use `collection`, `partition`, `store`, `table`, `wire`.
+/// May use `collection`, `partition`, `rule`, `store`, `table`, `wire`.
 @NullMarked
 package io.quorate.core.command;
 

@@ -1,5 +1,6 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Continuation;
 import io.quorate.core.command.CutShort;
@@ -94,11 +95,23 @@ final class CommandExecutor {
         execution.runsIn(request.target().number());
         execution.observeParts(parts);
         features.idleTimes.prepare(request, execution.transaction());
+        RowSource source = request.source();
+        if (source != null) execution.buildWith(source.prebuilt());
         if (shard.partitions().hasSalt()) {
             execution.interceptWith(features.salt);
             execution.transaction().showing(features.salt::isShown);
         }
         return execution;
+    }
+
+    /// True if a `MULTI` or a script that is too large for its partition may succeed as a transaction, which builds
+    /// large values in pieces.
+    private boolean mayPrebuild(Request request, Execution execution) {
+        return execution.hasBuiltWhole()
+                && request.source() == null
+                && shard.partitions().hasTransactions()
+                && shard.partitions().hasLevel(FeatureLevel.ONE_REDIS)
+                && !request.connection().seesCluster();
     }
 
     private Transaction transactionOf(Request request) {
@@ -182,6 +195,10 @@ final class CommandExecutor {
             boolean waits = features.firstUses.isWorthWaiting(reply) && !longScript.isOf(request.connection());
             if (waits) return features.firstUses.awaitLevel(request);
         } catch (TooLargeException tooLarge) {
+            if (mayPrebuild(request, execution)) {
+                router.widen(request);
+                return execute(request);
+            }
             return request.run().tooLarge(request, execution, String.valueOf(tooLarge.getMessage()), beganNanos);
         } catch (NotResidentException missing) {
             if (!missing.isElsewhere()) return awaitRows(request, missing);

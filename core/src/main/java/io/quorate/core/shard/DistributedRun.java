@@ -31,7 +31,8 @@ record DistributedRun(Features features, Responder responder) implements Run {
 
     @Override
     public Verdict tooLarge(Request request, Execution execution, String bound, long beganNanos) {
-        return features.spanning.requests.tooLarge(request, bound);
+        features.longScript.free(request);
+        return features.spanning.requests.dropRun(request, bound);
     }
 
     @Override

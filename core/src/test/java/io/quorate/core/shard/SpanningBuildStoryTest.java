@@ -39,7 +39,11 @@ class SpanningBuildStoryTest {
 
     /// Rules under which a piece has 10 elements, and sets of more than 1,000 are read in pieces.
     private static Rules withSmallPieces() {
-        return Rules.ALL.with(new Rules.Injector() {
+        return limited(Rules.ALL, 100, 10);
+    }
+
+    private static Rules limited(Rules rules, int from, int to) {
+        return rules.with(new Rules.Injector() {
             @Override
             public boolean strikes(Fault fault) {
                 return false;
@@ -47,9 +51,14 @@ class SpanningBuildStoryTest {
 
             @Override
             public int limit(int usual, int least) {
-                return usual == 100 ? 10 : usual;
+                return usual == from ? to : usual;
             }
         });
+    }
+
+    /// Rules under which a `MULTI` or a script builds in pieces from 100 elements on.
+    private static Rules prebuilding(Rules rules) {
+        return limited(rules, 50, 1);
     }
 
     private static String many(int count, IntFunction<String> each) {
@@ -94,11 +103,11 @@ class SpanningBuildStoryTest {
     }
 
     /// Begins a request that builds `a`, and lets it append two pieces.
-    private ClusterNode.Session begin(String line) {
+    private ClusterNode.Session begin(String... lines) {
         long before = endOfA();
-        ClusterNode.Session session = say(1, line);
+        ClusterNode.Session session = say(1, lines);
         assertThat(passUntil(() -> endOfA() >= before + 2)).isTrue();
-        assertThat(session.heard()).isEmpty();
+        assertThat(session.heard()).hasSizeLessThan(lines.length);
         return session;
     }
 
@@ -125,7 +134,7 @@ class SpanningBuildStoryTest {
     private void assertAsInOnePartition(String filling, String line, String reading) {
         List<List<String>> both = new ArrayList<>();
         for (String tag : List.of("", "{a}")) {
-            cluster = led(Rules.ALL);
+            cluster = led(line.startsWith("MULTI") ? prebuilding(Rules.ALL) : Rules.ALL);
             String all = String.join(";", filling, "SET @a old EX 100", line, reading, "EXISTS @b", "EXPIRETIME @a");
             both.add(ask(1, all.replace("@", tag).split(";", -1)));
         }
@@ -153,6 +162,7 @@ class SpanningBuildStoryTest {
         for (String[] type : types) {
             assertAsInOnePartition(type[0] + ";EXPIREAT @b 8000000000", "RENAME @b @a", type[1]);
             assertAsInOnePartition(type[0], "COPY @b @a REPLACE", type[1]);
+            assertAsInOnePartition(type[0], "MULTI;RENAME @b @d;RENAME @d @c;RENAME @c @a;EXEC", type[1]);
         }
     }
 
@@ -400,8 +410,62 @@ class SpanningBuildStoryTest {
     }
 
     @Test
-    void noIntentNamesThePieces() {
+    void theSweepSparesThePiecesOfAnIntent() {
         assertThat(membersAfterALateFailover(Rules.ALL)).isSubsetOf(COUNT, COUNT + 1);
-        assertThat(membersAfterALateFailover(Rules.without(Rule.BUILT_AT_HOME))).anyMatch(count -> count < COUNT);
+        assertThat(membersAfterALateFailover(Rules.without(Rule.INTENT_HOLDS_PIECES))).anyMatch(count -> count < COUNT);
+    }
+
+    @Test
+    void aTransactionBuildsFromItsOwnWritesAndReadsWhatItHasBuilt() {
+        String sorted = "ZADD @b " + many(COUNT, i -> i % 9 + " m" + i);
+        String reading = "ZRANGE @a 0 -1 WITHSCORES;ZRANK @a m1203;ZRANGE @d 0 -1";
+        for (String lines : List.of(
+                "ZREM @b m3;ZADD @c 4 m5 1 x;ZUNIONSTORE @d 2 @b @c;ZINCRBY @d 9 m1;ZRANK @d m1;RENAME @d @a",
+                "COPY @b @d;ZREM @d m1;RENAME @d @a;COPY @b @d;ZREM @d m2",
+                "DEL @b;" + sorted + ";RENAME @b @a;ZPOPMAX @a",
+                "ZDIFFSTORE @a 2 @b @b;ZRANGESTORE @d @b 0 3;ZINTERCARD 2 @b @d"))
+            assertAsInOnePartition(sorted, "MULTI;" + lines + ";EXEC", reading);
+    }
+
+    @Test
+    void aTransactionInstallsSeveralValuesAtOnceWhileReadersGoOn() {
+        startWithASet(prebuilding(Rules.ALL));
+        ClusterNode.Session session = begin("WATCH a", "MULTI", "EXPIRE b 100", "RENAME b a", "COPY a c", "PTTL c", "EXEC");
+        while (session.heard().size() < 7) {
+            ClusterNode.Session reader = say(2, "EXISTS b c");
+            for (long id = 1; id <= 3; id++) cluster.node(id).env.advance(Duration.ofMillis(100));
+            assertThat(passUntil(() -> !reader.heard().isEmpty())).isTrue();
+            assertThat(reader.heard()).containsExactly("1");
+        }
+
+        assertThat(session.lastHeard()).isEqualTo("[1, OK, 1, 100000]");
+        assertThat(endOfA()).as("a record for each piece").isGreaterThan(15);
+        assertThat(rowCount(1)).isEqualTo(2 * COUNT);
+    }
+
+    @Test
+    void aFailoverRestartsTheBuildOfATransactionAndBreaksNoWatch() {
+        startWithASet(prebuilding(Rules.ALL));
+        ClusterNode.Session session = begin("MULTI", "INCR c", "COPY a d", "RENAME b a", "EXEC");
+        cluster.loseFrames();
+        cluster.lead(OF_A, 2, 1).rest();
+
+        assertThat(session.lastHeard()).isEqualTo("[1, 1, OK]");
+        assertThat(rowCount(1)).isEqualTo(COUNT);
+    }
+
+    /// Copies a stream whose last entry has another id in each run.
+    private boolean copyEqualsItsSource(Rules rules) {
+        cluster = led(prebuilding(rules));
+        ask(1, IntStream.range(1, COUNT).mapToObj(i -> "XADD b " + i + " f v").toArray(String[]::new));
+        ClusterNode.Session session = begin("MULTI", "XADD b * f v", "COPY b a", "EXEC");
+        assertThat(passUntil(() -> session.heard().size() == 4)).isTrue();
+        return ask(1, "XRANGE a - +").equals(ask(1, "XRANGE b - +"));
+    }
+
+    @Test
+    void aRunWithOtherInputsBuildsItsOwnValue() {
+        assertThat(copyEqualsItsSource(Rules.ALL)).isTrue();
+        assertThat(copyEqualsItsSource(Rules.without(Rule.PREBUILT_FROM_SAME_INPUTS))).isFalse();
     }
 }

@@ -281,4 +281,24 @@ class TransactionStoryTest {
                         "\n", TableExplanation.of(SpanningMap.with().table(), new TableSetting(true, 3, 3), measured)))
                 .contains("strictly serializable", "100.0 % of the writes", "hash tag jobs:{mail}:", "partition=one");
     }
+
+    
+    @Test
+    void allReplicasOfTheHomeAcknowledgeAlsoUnderItsNextLeader() {
+        cluster = new ShardCluster(Rules.ALL, _ -> SpanningMap.with("ack=all")).lead(OF_B, 1, 2);
+        // Only the home has a replica on node 3.
+        var pair = new Assignment(1, cluster.node(2).self, cluster.replicas().subList(0, 2), List.of());
+        for (long id = 1; id <= 2; id++) cluster.node(id).assign(OF_A, pair);
+        cluster.rest().isolate(3);
+        List<String> heard = ask(1, "MSET a 1 b 1");
+        var second = new Assignment(2, cluster.node(1).self, cluster.replicas(), List.of());
+        for (long id = 1; id <= 2; id++) cluster.node(id).assign(OF_B, second);
+        cluster.rest(Duration.ofSeconds(1));
+        assertThat(heard).isEmpty();
+
+        cluster.heal();
+        cluster.node(3).assign(OF_B, second);
+        cluster.rest();
+        assertThat(heard).containsExactly("OK");
+    }
 }

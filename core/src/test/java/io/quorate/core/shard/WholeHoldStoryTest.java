@@ -252,4 +252,24 @@ class WholeHoldStoryTest {
         cluster = led(Rules.ALL, new Known(all, all.partitions(), FeatureLevel.ONE_REDIS - 1));
         assertThat(ask(1, "MULTI", "DBSIZE").getLast()).startsWith("ERR").contains("quorate upgrade finish");
     }
+
+    @Test
+    void aLoopOfScansReadsAheadAndGetsTheSameKeys() {
+        ask(1, "MSET" + IntStream.range(0, 600).mapToObj(i -> " k" + i + " v").collect(Collectors.joining()));
+        for (String options : List.of("", " MATCH k*1 COUNT 1")) {
+            List<String> lines = new ArrayList<>();
+            List<String> pages = new ArrayList<>();
+            String cursor = "0";
+            do {
+                lines.add("SCAN " + cursor + options);
+                List<String> page = words(exec(lines.getLast()));
+                pages.addAll(page.subList(1, page.size()));
+                cursor = page.getFirst();
+            } while (!cursor.equals("0"));
+
+            ClusterNode.Session session = begin(1, lines.toArray(String[]::new));
+            pass(lines.size());
+            assertThat(words(session.lastHeard())).filteredOn(word -> word.startsWith("k")).isEqualTo(pages);
+        }
+    }
 }

@@ -1,5 +1,7 @@
 package io.quorate.core.command.element;
 
+import java.util.Objects;
+import io.quorate.core.command.Prebuilt;
 import io.quorate.core.collection.Extent;
 import io.quorate.core.collection.Filling;
 import io.quorate.core.collection.Making;
@@ -30,6 +32,13 @@ public final class Building implements Continuation {
     /// Over several partitions, pieces cost more round trips than one transaction. So the first piece there goes on
     /// until it has read or written the rows of this many.
     private static final int FIRST_PIECES = 4;
+
+    /// A `MULTI` or a script runs again for each value that is built in pieces. So it builds a value whole, unless the
+    /// command's keys have the elements of this many.
+    private static final int WHOLE_PIECES = 50;
+
+    /// The bytes of elements that count as one more element.
+    private static final int ELEMENT_BYTES = 256;
 
     /// The bytes that count as one row that is read.
     private static final int ROW_BYTES = 64;
@@ -66,7 +75,8 @@ public final class Building implements Continuation {
         this.rest = plan.making();
     }
 
-    /// Does the first piece. That is all of the work if there is little, or inside `MULTI`.
+    /// Does the first piece. That is all of the work if there is little. Inside `MULTI` or a script it is all of
+    /// the work, too, unless the value is [Prebuilt].
     ///
     /// @param body the command's body, to start again
     public static Reply of(Execution execution, CommandLimits limits, Command.Body body, Plan plan) {
@@ -74,6 +84,15 @@ public final class Building implements Continuation {
         List<@Nullable Head> before = prefixes(transaction, plan.keys());
         int countMax = limits.rowsPerTurnMax();
         boolean mayBeAlone = execution.isAlone() || execution.isShared();
+        if (!mayBeAlone && !limits.areForOneTurn()) {
+            Prebuilt prebuilt = execution.prebuilt();
+            var part = new Building(body, plan, before, prebuilt == null ? countMax : transaction.rules().limit(countMax, 1));
+            long wholeCount = prebuilt == null ? WHOLE_PIECES : transaction.rules().limit(WHOLE_PIECES, 1);
+            if (part.elementCount(transaction) > wholeCount * part.pieceCountMax) {
+                if (prebuilt != null) return part.takeOrOrder(execution, prebuilt);
+                execution.buildsWhole();
+            }
+        }
         if (!mayBeAlone || limits.areForOneTurn() || !transaction.takesPieces())
             return new Building(body, plan, before, Integer.MAX_VALUE).goOn(execution, Long.MAX_VALUE);
         if (!transaction.spansPartitions()) return new Building(body, plan, before, countMax).goOn(execution, 0);
@@ -117,14 +136,45 @@ public final class Building implements Continuation {
         return isAsBefore(execution.transaction()) ? goOn(execution, 0) : body.execute(execution);
     }
 
-    /// @param rowCountMin the piece takes further steps until it has read or written so many rows
-    private Reply goOn(Execution execution, long rowCountMin) {
+    /// The elements that the command's keys have in rows of their own, roughly.
+    private long elementCount(Transaction transaction) {
+        long count = 0;
+        for (int i = 0; i < before.size(); i++) {
+            Head prefix = before.get(i);
+            if (prefix == null || prefix.generation() == Head.NO_GENERATION) continue;
+            Extent extent = Extent.of(Objects.requireNonNull(transaction.head(plan.keys().get(i))));
+            count += extent.count() + extent.bytes() / ELEMENT_BYTES;
+        }
+        return count;
+    }
+
+    /// Installs a value that is built already, or takes little work. Otherwise drops the run.
+    private Reply takeOrOrder(Execution execution, Prebuilt prebuilt) {
         Transaction transaction = execution.transaction();
+        Prebuilt.Value value = prebuilt.take(execution, plan.keys(), plan.key());
+        if (value != null) {
+            Head made = value.made();
+            return plan.end().put(transaction, made == null ? null : rest.resultLike(made));
+        }
+        Making.Progress progress = piece(transaction, (long) FIRST_PIECES * pieceCountMax);
+        if (progress.rest() == null) return plan.end().put(transaction, progress.made());
+        prebuilt.order(new Prebuilt.Order(Prebuilt.inputsOf(execution, plan.keys()), transaction, plan.key(), rest, pieceCountMax));
+        throw TooLargeException.of("builds a large value in pieces");
+    }
+
+    /// @param rowCountMin the piece takes further steps until it has read or written so many rows
+    private Making.Progress piece(Transaction transaction, long rowCountMin) {
         long rowsBefore = rowCount(transaction);
         Making.Progress progress = rest.next(transaction, pieceCountMax);
         // Large elements are returned in portions, whatever count is asked for.
         while (progress.rest() != null && rowCount(transaction) - rowsBefore < rowCountMin)
             progress = progress.rest().next(transaction, pieceCountMax);
+        return progress;
+    }
+
+    private Reply goOn(Execution execution, long rowCountMin) {
+        Transaction transaction = execution.transaction();
+        Making.Progress progress = piece(transaction, rowCountMin);
         Head made = progress.made();
         Making left = progress.rest();
         if (left == null) {

@@ -55,7 +55,7 @@ public record Combining(
     private <E> Reply run(Walk<E> members, End<E> end) {
         Transaction transaction = execution.transaction();
         Making rest = new Step<>(members, end, new Found<>(null, List.of(), 0, 0), 0);
-        if (transaction.spansPartitions() && isLarge(transaction))
+        if (transaction.spansPartitions() && (execution.isAlone() || execution.isShared()) && isLarge(transaction))
             return Building.of(execution, limits, body, new Building.Plan(keys, keys.getFirst(), rest, end));
         while (rest != null) rest = rest.next(transaction, Integer.MAX_VALUE).rest();
         return end.put(transaction, null);

@@ -1,5 +1,10 @@
 package io.quorate.core.shard.coordinator;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Comparator;
+import java.util.Collections;
+import io.quorate.core.store.RowKey;
+import io.quorate.core.command.keyspace.HeadFilter;
 import io.quorate.core.command.Layout;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.shard.slots.SlotMap;
@@ -34,6 +39,9 @@ final class AllKeys {
         void fail(String error);
     }
 
+    /// Most keys that are read ahead of a loop of `SCAN`.
+    private static final int AHEAD_MAX = 2_048;
+
     private final List<Layout.Area> areas;
     private final SortedSet<Integer> held;
     private final long layout;
@@ -46,6 +54,11 @@ final class AllKeys {
 
     /// Negative until it is read.
     private long leaderlessCount;
+
+    /// The last scan that the leaders were asked for, and its page; null before the first.
+    private @Nullable Scan last;
+
+    private Page lastPage = Page.NOTHING;
 
     AllKeys(SlotMap map, LeaderlessKeys leaderless) {
         this.leaderless = leaderless;
@@ -123,10 +136,46 @@ final class AllKeys {
 
     // ---- Listings ----
 
-    /// Reads the page of a scan of heads.
+    /// Reads the page of a scan of heads. A scan that continues the last one reads ahead, twice as far each time.
+    ///
+    /// @param then may run inside the call
     void list(Scan scan, Rounds rounds, Consumer<Page> then) {
+        var filter = (HeadFilter) scan.filter();
+        int count = Math.min(scan.rowCountMax(), filter.keptCountMax());
+        boolean continues = count < AHEAD_MAX && continuesLast(scan);
+        Page known = continues ? partOf(lastPage, scan.from(), count) : null;
+        if (known != null && (known.rows().size() == count || known.next().isEmpty())) {
+            then.accept(known);
+            return;
+        }
+        int ahead = continues ? Math.clamp(2L * lastPage.rows().size(), count, AHEAD_MAX) : count;
+        var wider = new Scan(scan.from(), scan.to(), Math.max(scan.rowCountMax(), ahead),
+                new HeadFilter(filter.glob(), filter.type(), Math.max(filter.keptCountMax(), ahead)));
         int database = scan.from().database();
-        goOn(new Listing(scan, areas, partition -> keyCount(partition, database)), rounds, then);
+        goOn(new Listing(wider, areas, partition -> keyCount(partition, database)), rounds, page -> {
+            if (count < AHEAD_MAX) {
+                last = scan;
+                lastPage = page;
+            }
+            then.accept(partOf(page, scan.from(), count));
+        });
+    }
+
+    private boolean continuesLast(Scan scan) {
+        return last != null
+                && last.filter().equals(scan.filter())
+ && last.to().equals(scan.to())
+                && last.from().compareTo(scan.from()) <= 0
+                && scan.from().compareTo(lastPage.next().orElse(scan.to())) <= 0;
+    }
+
+    private static Page partOf(Page page, RowKey from, int count) {
+        List<Page.Row> rows = page.rows();
+        int found = Collections.binarySearch(rows, new Page.Row(from, new byte[0], 0), Comparator.comparing(Page.Row::key));
+        int first = found < 0 ? -found - 1 : found;
+        return rows.size() - first <= count
+                ? new Page(rows.subList(first, rows.size()), page.next())
+                : new Page(rows.subList(first, first + count), Optional.of(rows.get(first + count).key()));
     }
 
     private long keyCount(int partition, int database) {

@@ -86,8 +86,8 @@ final class Attempt {
     private boolean isCommitted;
     private boolean isShared;
 
-    /// The partition that has to be the home if it is written; negative if any may be.
-    private int requiredHome = -1;
+    /// True once the home was asked for its decision. It answers that as soon as a majority has the record.
+    private boolean hasAskedHome;
 
     /// Bytes that were read, or are announced.
     private long readBytes;
@@ -216,11 +216,6 @@ final class Attempt {
         endRoundIfEmpty();
     }
 
-    /// Makes a partition the home, if it is written.
-    void requireHome(int partition) {
-        requiredHome = partition;
-    }
-
     /// Frees all holds of a run that waits for data.
     ///
     /// @param awaited the rows of each partition whose next change this node is told
@@ -289,7 +284,6 @@ final class Attempt {
     /// The partition with most replicas, since the others are blocked while it has no majority; best one that is led
     /// here.
     private Part homeOf(Set<Integer> written) {
-        if (written.contains(requiredHome)) return Objects.requireNonNull(parts.get(requiredHome));
         Part best = null;
         int bestRank = -1;
         for (int number : written) {
@@ -326,6 +320,7 @@ final class Attempt {
                     Objects.requireNonNull(shares.get(number)).weight(),
                     new TxnMessage.Finish(header(part), home.number, ack));
         }
+        if (hasAskedHome && ack == Ack.ALL) ask(home, 0, new TxnMessage.Finish(header(home), home.number, ack));
         endRoundIfEmpty();
         if (repliesEarly) attempts.shard.env().schedule(0, then);
     }
@@ -447,6 +442,7 @@ final class Attempt {
 
     private void refused(Part part, TxnMessage.Refused refused) {
         if (phase == Phase.DECIDING && refused.why() == Why.UNKNOWN) {
+            hasAskedHome = true;
             part.asked = new TxnMessage.Ask(refused.header(), 0, part.grant.epoch());
         } else if (phase == Phase.DECIDING && refused.why() == Why.UNDECIDED) {
             failUncertain(part, "the leader of " + nameOf(part.number) + " has changed");
@@ -516,6 +512,7 @@ final class Attempt {
         if (isForFirst && !isDue) return; // a deposed leader may still refuse, which is a certain outcome
         part.sentNanos = nowNanos;
         part.sentEpoch = now.epoch();
+        hasAskedHome |= isForFirst && !now.equals(part.leader);
         network.send(
                 now.shard(),
                 isForFirst && !now.equals(part.leader)

@@ -1,5 +1,12 @@
 package io.quorate.core.shard.coordinator;
 
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.ArrayList;
+import io.quorate.core.store.Transaction;
+import io.quorate.core.store.RowForm;
+import io.quorate.core.collection.Making;
+import io.quorate.core.command.Prebuilt;
 import io.quorate.core.command.Continuation;
 import io.quorate.core.command.Execution;
 import io.quorate.core.store.DatabaseCounts;
@@ -23,7 +30,12 @@ import org.jspecify.annotations.Nullable;
 /// 1. The attempt that has found the value too large turns its holds into reservations.
 /// 2. Each piece reads some elements, and writes its rows under a generation that no key names.
 /// 3. Another attempt holds the keys, checks the reservations, and runs the last piece, which installs the value.
+///
+/// For a `MULTI` or a script, step 2 does all pieces, and step 3 runs the whole request again: see [Prebuilt]. If that
+/// run orders a further value, its build takes the reservations over.
 final class Build {
+    private static final byte[] NO_BYTES = {};
+
     private final Attempt attempt;
     private final RemoteRows rows;
     private final long token;
@@ -36,12 +48,16 @@ final class Build {
     /// The rest of the command; null before its first piece.
     private @Nullable Continuation rest;
 
+    /// The earlier build of the same request, until this one has the reservations.
+    private @Nullable Build former;
+
     /// @param attempt holds the rows
     /// @param token a random number
-    Build(Attempt attempt, RemoteRows rows, Collection<RowKey> held, Key destination, long token) {
+    Build(Attempt attempt, RemoteRows rows, Collection<RowKey> held, Key destination, long token, @Nullable Build former) {
         this.attempt = attempt;
         this.rows = rows;
-        this.token = token;
+        this.former = former;
+        this.token = former == null ? token : former.token;
         heads = held.stream().filter(row -> row.kind() == RowKey.HEAD_SPACE).toList();
         home = rows.partitionOf(destination.head());
     }
@@ -71,9 +87,41 @@ final class Build {
                     if (part.number == home) generation = shown.time();
                 },
                 () -> {
-                    rows.offerGeneration(home, generation);
+                    if (former != null) former.abort();
+                    former = null;
                     then.run();
                 });
+    }
+
+    /// Gives up the reservations.
+    void abort() {
+        attempt.abort();
+        if (former != null) former.abort();
+    }
+
+    /// Has the next run build its collection under the reserved generation.
+    void offerGeneration() {
+        rows.offerGeneration(home, generation);
+    }
+
+    /// Runs a piece of an order on the state of the dropped run, and has the home append its rows.
+    void runPiece(Prebuilt.Order order, Making left, Consumer<Making.Progress> then) {
+        Transaction run = order.run();
+        long standIn = rows.standIn(home, generation);
+        List<WriteSet.Change> changes = new ArrayList<>();
+        run.buildUnder(standIn);
+        BooleanSupplier undo = run.beginUndoable();
+        Making.Progress progress;
+        try {
+            progress = left.next(run, order.pieceCountMax());
+            run.forEachChange(order.key().buried(standIn), change -> changes.add(Generations.map(change, _ -> generation)));
+        } finally {
+            var _ = undo.getAsBoolean();
+        }
+        if (!changes.isEmpty()) changes.add(new WriteSet.Change.Put(order.key().buried(generation), NO_BYTES));
+        rows.fetched().dropElements();
+        attempt.keepOnly(0);
+        append(changes, RemoteRows.formsOf(run), () -> then.accept(progress));
     }
 
     /// Has the home append the rows of a piece. Other writes of the run are left out: they delete expired keys, which
@@ -85,23 +133,26 @@ final class Build {
         List<WriteSet.Change> changes = all == null
                 ? List.of()
                 : all.writes().changes().stream().filter(this::isOfNewValue).toList();
-        var writes = new WriteSet(0, 0, 0, changes);
-        var share = new Share(writes, 0, DatabaseCounts.NONE, all == null ? List.of() : all.forms());
         rows.forgetElements(piece.transaction());
         attempt.keepOnly(left.keptBytes());
+        append(changes, RemoteRows.formsOf(piece.transaction()), () -> {
+            if (!changes.isEmpty()) rows.withdrawGeneration();
+            piece.takeEffect();
+            rest = left;
+            then.run();
+        });
+    }
+
+    private void append(List<WriteSet.Change> changes, List<RowForm> forms, Runnable then) {
+        var writes = new WriteSet(0, 0, 0, changes);
+        var share = new Share(writes, 0, DatabaseCounts.NONE, forms);
         attempt.askEach(
                 attempt.parts().stream()
                         .filter(part -> part.number == home && !changes.isEmpty())
                         .toList(),
                 writes.bytes(),
                 (header, grant) -> new TxnMessage.Piece(header, grant, share),
-                (_, _) -> {},
-                () -> {
-                    if (!changes.isEmpty()) rows.withdrawGeneration();
-                    piece.takeEffect();
-                    rest = left;
-                    then.run();
-                });
+                (_, _) -> {}, then);
     }
 
     private boolean isOfNewValue(WriteSet.Change change) {

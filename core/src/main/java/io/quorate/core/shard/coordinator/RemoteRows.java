@@ -302,7 +302,8 @@ final class RemoteRows implements Span {
         return generations.get((int) (Key.generationOf(row) - base - 1));
     }
 
-    private long standIn(int partition, long real) {
+    /// The generation that runs see in place of a real one.
+    long standIn(int partition, long real) {
         return standIns.computeIfAbsent(new Generation(partition, real), generation -> {
             generations.add(generation);
             return base + generations.size();
@@ -425,9 +426,7 @@ final class RemoteRows implements Span {
         }
         // A record without changes makes the reply wait for the replicas.
         if (changes.isEmpty() && first >= 0) gathered.putIfAbsent(first, new Gathered());
-        List<RowForm> forms = transaction.hasForms()
-                ? Arrays.stream(RowForm.values()).filter(transaction::has).toList()
-                : List.of();
+        List<RowForm> forms = formsOf(transaction);
         gathered.forEach((partition, its) -> shares.put(
                 partition,
                 new Share(
@@ -436,6 +435,10 @@ final class RemoteRows implements Span {
                         its.counts,
                         forms)));
         return shares;
+    }
+
+    static List<RowForm> formsOf(Transaction transaction) {
+        return transaction.hasForms() ? Arrays.stream(RowForm.values()).filter(transaction::has).toList() : List.of();
     }
 
     /// Begins the writes of each partition that has keys in the flushed databases with the deletion of these.

@@ -1,5 +1,8 @@
 package io.quorate.core.shard.coordinator;
 
+import io.quorate.core.store.TooLargeException;
+import io.quorate.core.collection.Making;
+import io.quorate.core.command.Prebuilt;
 import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 
 import io.quorate.core.command.Continuation;
@@ -62,7 +65,7 @@ final class SpanningRequest implements RowSource {
     private static final int PATIENCE_MILLIS = 700;
 
     private static final int PATIENCE_MILLIS_MAX = 5_600;
-    /// Commands, and bytes of keys, for which a hold lasts a millisecond longer: enough for a busy node.
+    /// Commands or keys, and bytes of keys, for which a hold lasts a millisecond longer: enough for a busy node.
     private static final int COMMANDS_A_MILLI = 4;
 
     private static final int BYTES_A_MILLI = 16 << 10;
@@ -72,8 +75,8 @@ final class SpanningRequest implements RowSource {
 
     private static final long PAUSE_NANOS_MAX = 50_000_000;
 
-    /// Attempts at a reserved key after which the node of a forwarded script hears that it still runs: some seconds.
-    private static final int RESERVED_PER_NOTICE = 100;
+    /// Pieces, or attempts at a reserved key, after which the node of a forwarded script hears that it still runs.
+    private static final int STEPS_PER_NOTICE = 100;
 
     private final SpanningRequests owner;
     private final ShardContext shard;
@@ -91,6 +94,12 @@ final class SpanningRequest implements RowSource {
 
     /// The value that is built in pieces, until it is installed; null if there is none.
     private @Nullable Build build;
+
+    /// The values of that build and of the earlier ones; null once a `MULTI` or a script has to build them whole.
+    private @Nullable Prebuilt prebuilt = new Prebuilt();
+
+    /// True if the present attempt checks reservations, and has found one of them or a watch broken.
+    private boolean isStale;
     /// Takes the end of the step that is under way; null if none is.
     private @Nullable Runnable next;
     /// Changes whenever a run that has begun must not go on.
@@ -107,7 +116,7 @@ final class SpanningRequest implements RowSource {
 
     private boolean mayWrite;
     private int conflictCount;
-    private int reservedCount;
+    private int stepCount;
     private int patienceMillis = PATIENCE_MILLIS;
     private long pauseNanos;
     /// When the request is given up; 0 before the first failure.
@@ -169,6 +178,12 @@ final class SpanningRequest implements RowSource {
         Supplier<Verdict> end = ending;
         ending = null;
         if (end != null) return end.get();
+        if (isStale) {
+            isStale = false;
+            patienceMillis = Math.min(2 * patienceMillis, PATIENCE_MILLIS_MAX);
+            dropBuild();
+            release();
+        }
         if (attempt != null) return CONTINUE;
         return await(() -> {
             Connection connection = request.connection();
@@ -233,23 +248,29 @@ final class SpanningRequest implements RowSource {
 
     /// The time for which this node may be silent, milliseconds. It is silent while it runs the request.
     private int patience() {
-        int forCommands = MultiState.partsOf(request).size() / COMMANDS_A_MILLI;
+        int forCommands = Math.max(MultiState.partsOf(request).size(), known.size()) / COMMANDS_A_MILLI;
         return Math.min(patienceMillis + forCommands, PATIENCE_MILLIS_MAX) + (int) (knownBytes / BYTES_A_MILLI);
     }
 
     @Override
     public void fetch(NotResidentException missed, Consumer<@Nullable String> then) {
         RemoteRows its = Objects.requireNonNull(rows);
-        NotResidentException missing = its.lookups().plan(missed, build != null);
         next = () -> then.accept(null);
-        if (its.all() == null && missing.rows().contains(RowGate.ALL_KEYS)) {
+        if (its.all() == null && missed.rows().contains(RowGate.ALL_KEYS)) {
             isAboutAll = true; // a hold cannot grow to the whole partition
+            dropBuild();
             release();
             shard.env().schedule(0, this::goOn);
             return;
         }
-        read(() -> fetchOfAll(its, missing), wanted -> {
-            if (build == null) its.missed(missing, wanted);
+        fetchRows(its, missed, () -> fetchOfAll(its, missed));
+    }
+
+    private void fetchRows(RemoteRows its, NotResidentException missed, Runnable then) {
+        boolean isPiece = isInPieces() || rest() != null;
+        NotResidentException missing = its.lookups().plan(missed, isPiece);
+        read(then, wanted -> {
+            if (!isPiece) its.missed(missing, wanted);
             for (RowKey row : new LinkedHashSet<>(missing.rows()))
                 if (!row.equals(RowGate.ALL_KEYS)) need(its, row, true, wanted);
             for (Scan scan : new LinkedHashSet<>(missing.scans())) {
@@ -349,10 +370,8 @@ final class SpanningRequest implements RowSource {
         long time = its.time();
         its.take(needs, shown);
         if (its.time() != time) version++;
-        if (shown.isWatchBroken() && !request.isExec()) {
-            if (build != null) patienceMillis = Math.min(2 * patienceMillis, PATIENCE_MILLIS_MAX);
-            dropBuild();
-        } else if (shown.isWatchBroken() && shard.rules().hold(Rule.WATCH_IS_CHECKED_UNDER_HOLD))
+        if (shown.isWatchBroken() && build != null) isStale = true;
+        else if (shown.isWatchBroken() && shard.rules().hold(Rule.WATCH_IS_CHECKED_UNDER_HOLD))
             MultiState.of(request.connection()).breakWatch();
     }
 
@@ -362,6 +381,7 @@ final class SpanningRequest implements RowSource {
         long time = its.time() != 0
                 ? its.time()
                 : HybridTime.inEra(shard.partitions().era(), shard.env().wallMillis());
+        if (prebuilt != null) prebuilt.beginRun();
         return owner.begin(its.fetched(), time).over(its);
     }
 
@@ -415,14 +435,11 @@ final class SpanningRequest implements RowSource {
         if (!isInPieces()) {
             dropBuild();
             Key destination = Objects.requireNonNull(rest.destination());
-            var begun = new Build(
-                    Objects.requireNonNull(attempt),
-                    its,
-                    known.keySet(),
-                    destination,
-                    shard.env().random());
-            build = begun;
-            return await(() -> begun.reserve(this::goOn));
+            Build begun = beginBuild(destination);
+            return await(() -> begun.reserve(() -> {
+                begun.offerGeneration();
+                goOn();
+            }));
         }
         Build now = Objects.requireNonNull(build);
         if (execution.transaction().mayGrow()
@@ -433,9 +450,76 @@ final class SpanningRequest implements RowSource {
         return await(() -> now.append(execution, rest, this::goOn));
     }
 
+    private Build beginBuild(Key destination) {
+        build = new Build(Objects.requireNonNull(attempt), Objects.requireNonNull(rows), known.keySet(), destination, shard.env().random(), build);
+        return build;
+    }
+
+    @Override
+    public @Nullable Prebuilt prebuilt() {
+        return !isAboutAll && Objects.requireNonNull(rows).takesPieces() ? prebuilt : null;
+    }
+
+    /// Builds the value that the last run of a `MULTI` or a script has ordered. Then another attempt runs it again.
+    ///
+    /// @return null if the run has left no order
+    @Nullable
+    Verdict prebuild() {
+        Prebuilt values = prebuilt;
+        Prebuilt.Order order = values == null ? null : values.takeOrder();
+        if (values == null || order == null) return null;
+        if (!mayWrite || !values.makesProgress()) {
+            buildWhole();
+            return proceed();
+        }
+        version++;
+        Build begun = beginBuild(order.key());
+        return await(() -> begun.reserve(() -> prebuild(begun, values, order, order.making())));
+    }
+
+    private void prebuild(Build now, Prebuilt values, Prebuilt.Order order, Making rest) {
+        if (!now.equals(build)) return;
+        RemoteRows its = Objects.requireNonNull(rows);
+        startAfresh();
+        stillRuns();
+        if (order.run().mayGrow() && !owner.haveRoom(Collections.singleton(now.home()), its.terms().demand().ack())) {
+            ending = () -> new Verdict.Refuse(Backpressure.DISK_FULL);
+            goOn();
+            return;
+        }
+        try {
+            now.runPiece(order, rest, progress -> {
+                Making left = progress.rest();
+                if (left != null) {
+                    prebuild(now, values, order, left);
+                    return;
+                }
+                values.keep(new Prebuilt.Value(order.inputs(), progress.made()));
+                attempt = null;
+                goOn();
+            });
+        } catch (NotResidentException missing) {
+            fetchRows(its, missing, () -> prebuild(now, values, order, rest));
+        } catch (Refusal | TooLargeException _) { // a whole run finds the reply
+            buildWhole();
+            goOn();
+        }
+    }
+
+    private void buildWhole() {
+        dropBuild();
+        prebuilt = null;
+        release();
+    }
+
+    private void stillRuns() {
+        if (++stepCount % STEPS_PER_NOTICE == 0) request.connection().client().stillRuns();
+    }
+
     /// Gives up the reservations. The next run begins the command anew.
     private void dropBuild() {
-        if (build != null) build.attempt().abort();
+        if (build != null) build.abort();
+        if (prebuilt != null) prebuilt.clear();
         build = null;
     }
 
@@ -487,7 +571,6 @@ final class SpanningRequest implements RowSource {
             version++;
             return proceed();
         }
-        if (build != null && shard.rules().hold(Rule.BUILT_AT_HOME)) now.requireHome(build.home());
         if (!mayWrite && !execution.transaction().isReadOnly()) { // a read has found expired keys
             mayWrite = true;
             release();
@@ -551,8 +634,7 @@ final class SpanningRequest implements RowSource {
         if (isInPieces() || failure.why() == Why.RESERVED || !failure.mayPass()) dropBuild();
         if (failure.why() == Why.RESERVED) {
             untilNanos = 0;
-            if (++reservedCount % RESERVED_PER_NOTICE == 0)
-                request.connection().client().stillRuns();
+            stillRuns();
         }
         attempt = null;
         version++;

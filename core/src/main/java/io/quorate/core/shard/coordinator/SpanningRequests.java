@@ -160,10 +160,16 @@ public final class SpanningRequests implements Holder {
         of(request).release();
     }
 
+    /// Goes on after a run that was too large: builds the value that it has ordered, or ends the request.
+    public Verdict dropRun(Request request, String bound) {
+        Verdict building = of(request).prebuild();
+        return building == null ? tooLarge(request, bound) : building;
+    }
+
     /// Ends a request that reads or writes too much.
     ///
     /// @param bound as in "may read at most 5 bytes"
-    public Verdict tooLarge(Request request, String bound) {
+    private Verdict tooLarge(Request request, String bound) {
         of(request).release();
         Verdict divided = divider.apply(request);
         return divided.goesOn() ? new Verdict.Refuse(Reply.error(TxnLimits.refusal(bound))) : divided;

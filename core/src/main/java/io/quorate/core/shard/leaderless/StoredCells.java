@@ -148,7 +148,7 @@ public final class StoredCells implements Copy.Cells {
     public void put(RowKey row, Cell cell) {
         if (pageRange != null) written.add(row);
         noteLast(row, cell);
-        if (!cell.isRemoved()) transaction.expectGrowth();
+        if (!cell.isRemoved()) transaction.expectGrowth(true);
         transaction.putRow(row, cell.encoded());
     }
 

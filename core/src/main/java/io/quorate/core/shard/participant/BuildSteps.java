@@ -1,5 +1,7 @@
 package io.quorate.core.shard.participant;
 
+import io.quorate.core.rule.Rule;
+import io.quorate.core.txn.Share;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.shard.partition.Partition;
@@ -96,6 +98,19 @@ final class BuildSteps {
         }
     }
 
+    /// The rows that the next leader holds for an intent. It has no reservations, so it also holds the rows that bury
+    /// the intent's values: its sweep waits for these.
+    static List<RowKey> rowsOfIntent(Leadership leader, Hold hold, Share share) {
+        List<RowKey> rows = new ArrayList<>(hold.rows());
+        for (WriteSet.Change change : share.writes().changes()) {
+            if (change instanceof WriteSet.Change.Delete(RowKey row)
+                    && row.kind() == RowKey.BURIED_SPACE
+                    && leader.shard.reservations().isMaking(row)
+                    && leader.holds(Rule.INTENT_HOLDS_PIECES)) rows.add(row);
+        }
+        return rows;
+    }
+
     /// The refusal of a writer whose key a command in pieces keeps.
     static Refusing kept(Leadership leader) {
         Refusing later = Refusing.later("a command that works in pieces keeps a key");
@@ -116,8 +131,7 @@ final class BuildSteps {
     }
 
     /// Appends a piece, once. It is answered once the piece before is committed, so that the log and the coordinator
-    /// work at
-    /// the same time.
+    /// work at the same time.
     void append(TxnMessage.Piece piece, WriteSet writes) {
         if (!reservation.isIntact()) throw Refusing.broken();
         if (piece.header().step() > step) {

@@ -280,7 +280,7 @@ final class Participant {
                     prepare.homeEpoch(),
                     leader.epoch,
                     branch.hold.time(),
-                    List.copyOf(branch.hold.rows()),
+                    BuildSteps.rowsOfIntent(leader, branch.hold, share),
                     share);
             var put = new WriteSet.Change.Put(slots.next(), intent.encoded());
             // The next leader has to read the intent.

@@ -21,6 +21,9 @@ public final class Reservation {
     final long generation;
     final BooleanSupplier isInPlace;
 
+    /// The generations that the sweep spares: this one's, and those of the same request's earlier reservations.
+    final Set<Long> spared = new LinkedHashSet<>();
+
     /// Connections whose requests would write to the keys.
     final Set<Connection> heldUp = new LinkedHashSet<>();
 
@@ -39,6 +42,7 @@ public final class Reservation {
         this.elements = elements;
         this.generation = generation;
         this.isInPlace = isInPlace;
+        spared.add(generation);
     }
 
     public List<RowKey> heads() {

@@ -39,6 +39,7 @@ public final class Reservations implements PartitionObserver, Holder {
 
     /// Begins a reservation of keys that the caller holds.
     public void begin(Reservation reservation) {
+        for (Reservation each : all) if (each.token == reservation.token) reservation.spared.addAll(each.spared);
         for (RowKey head : reservation.heads) {
             Reservation former = byRow.get(head);
             if (former != null) end(former);
@@ -170,7 +171,7 @@ public final class Reservations implements PartitionObserver, Holder {
     public boolean isMaking(RowKey buried) {
         forgetEnded();
         long generation = Key.generationOf(buried);
-        return all.stream().anyMatch(each -> each.generation == generation)
+        return all.stream().anyMatch(each -> each.spared.contains(generation))
                 && shard.rules().hold(Rule.UNFINISHED_IS_NOT_SWEPT);
     }
 }

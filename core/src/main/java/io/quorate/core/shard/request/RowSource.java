@@ -1,5 +1,6 @@
 package io.quorate.core.shard.request;
 
+import io.quorate.core.command.Prebuilt;
 import io.quorate.core.command.Continuation;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.NotResidentException;
@@ -20,6 +21,11 @@ public interface RowSource {
 
     /// The rest of a command that builds a value over several partitions; null if its first piece is still to be done.
     default @Nullable Continuation rest() {
+        return null;
+    }
+
+    /// The large values of a `MULTI` or a script; null if it builds them whole.
+    default @Nullable Prebuilt prebuilt() {
         return null;
     }
 

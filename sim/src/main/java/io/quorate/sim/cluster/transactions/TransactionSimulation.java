@@ -41,7 +41,8 @@ public final class TransactionSimulation {
     private static Map<Rule, String> unitTested() {
         Map<Rule, String> tests = new EnumMap<>(Rule.class);
         tests.put(Rule.ABORT_IS_CONFIRMED, "TransactionStoryTest.aDeposedHomeAbortsNothing");
-        tests.put(Rule.BUILT_AT_HOME, "SpanningBuildStoryTest.noIntentNamesThePieces");
+        tests.put(Rule.INTENT_HOLDS_PIECES, "SpanningBuildStoryTest.theSweepSparesThePiecesOfAnIntent");
+        tests.put(Rule.PREBUILT_FROM_SAME_INPUTS, "SpanningBuildStoryTest.aRunWithOtherInputsBuildsItsOwnValue");
         tests.put(Rule.CHANGE_RESTARTS_BUILD, "SpanningBuildStoryTest.aFlushOnEitherSideRestartsTheBuild");
         tests.put(Rule.WRITER_AWAITS_BUILD, "SpanningBuildStoryTest.aBuildEndsBesideASteadyWriter");
         tests.put(Rule.WAITERS_TAKE_TURNS, "TurnStoryTest.aStoryFailsWithoutItsRule");
