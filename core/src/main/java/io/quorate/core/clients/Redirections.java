@@ -1,18 +1,6 @@
 package io.quorate.core.clients;
 
 import io.quorate.core.command.Reply;
-/// Takes the invalidations of `CLIENT TRACKING ... REDIRECT` to a receiver on another node.
-///
-/// No invalidation is lost unnoticed. The messages of a stream are numbered, and one is sent each second. After a gap
-/// or a silence the receiver is disconnected, which tells its application to empty its cache.
-///
-/// ```
-/// open:        | 1 u8 | stream | id of the receiver |
-/// answer:      | 2 u8 | stream | 1 if the receiver is there, else 0 |
-/// invalidate:  | 3 u8 | stream | number | count, 0 for all keys | key, sized | ...
-/// heartbeat:   | 4 u8 | stream | number |
-/// end:         | 5 u8 | stream | number |
-/// ```
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.MessageKind;
@@ -31,6 +19,18 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
+/// Takes the invalidations of `CLIENT TRACKING ... REDIRECT` to a receiver on another node.
+///
+/// No invalidation is lost unnoticed. The messages of a stream are numbered, and one is sent each second. After a gap
+/// or a silence the receiver is disconnected, which tells its application to empty its cache.
+///
+/// ```
+/// open:        | 1 u8 | stream | id of the receiver |
+/// answer:      | 2 u8 | stream | 1 if the receiver is there, else 0 |
+/// invalidate:  | 3 u8 | stream | number | count, 0 for all keys | key, sized | ...
+/// heartbeat:   | 4 u8 | stream | number |
+/// end:         | 5 u8 | stream | number |
+/// ```
 public final class Redirections implements PeerService {
     /// The clients of this node, by their ids.
     public interface Receivers {

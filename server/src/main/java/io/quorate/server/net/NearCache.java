@@ -1,12 +1,12 @@
 package io.quorate.server.net;
 
-import io.quorate.core.shard.multi.MultiState;
-import io.quorate.core.command.Command;
-import io.quorate.core.clients.Redirections;
 import io.quorate.core.acl.Account;
+import io.quorate.core.clients.Redirections;
+import io.quorate.core.command.Command;
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.auth.Authorizer;
+import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.tracking.Tracker;
 import io.quorate.core.tracking.Tracking;
@@ -99,9 +99,10 @@ public final class NearCache implements Tracker.Inbox {
     // ---- Requests ----
 
     /// True if the next request may be passed on. Its reads are noted at that moment, so the requests before it must
-    /// have run: they may switch tracking on, choose the next read, or end a transaction. Commands on keys do none
-    /// of that, and may queue up to share a transaction. If one of them invalidates a later read early, a cluster goes
-    /// on tracking the key.
+    /// have run: they may switch tracking on, choose the next read, or end a transaction.
+    ///
+    /// Commands on keys do none of that, and may queue up to share a transaction. If one of them invalidates a
+    /// later read early, a cluster goes on tracking the key.
     boolean mayGoOn() {
         return !hasAsked || !connection.isBehind() || !isUnsettled && connection.awaitsPartitions();
     }
