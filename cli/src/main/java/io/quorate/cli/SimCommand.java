@@ -140,6 +140,7 @@ final class SimCommand implements Callable<Integer> {
                             + " logs; commands, a cluster whose nodes run commands; tables, one with changing tables;"
                             + " quorum, a cluster with a table that has no leaders; watermark, one whose watermarks are asked for;"
                             + " lock, session, once and transactions, clusters whose clients use these; clocks, clusters with wrong clocks;"
+                            + " moves, one whose keys move; programs, one that must answer as one Redis;"
                             + " outage, one that loses nodes; admin, one with careless operators;"
                             + " all, whole nodes under all workloads and faults.")
     private Profile profile = Profile.NODE;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -86,6 +87,37 @@ class ScriptClusterTest {
         assertThat(ask(0, "EVAL", "return redis.call('set', '{b}a', 'b')", "1", "b"))
                 .isEqualTo("+OK");
         assertThat(ask(0, "EVAL", "return ARGV[1]", "0", "x")).isEqualTo("$1\r\nx");
+    }
+
+    /// Dramatiq recovers jobs in this way: one script, with undeclared keys, and a `KEYS` for each dead worker.
+    @Test
+    void aScriptRecoversTheJobsOfAllDeadWorkers() throws IOException {
+        String recover = """
+                local workers, queue = KEYS[1] .. ':workers', KEYS[1] .. ':mail'
+                for _, worker in ipairs(redis.call('zrangebyscore', workers, 0, ARGV[1])) do
+                    local taken = KEYS[1] .. ':taken.' .. worker
+                    redis.call('rpush', queue, unpack(redis.call('smembers', taken .. '.mail')))
+                    redis.call('del', taken .. '.mail')
+                    if #redis.call('keys', taken .. '.*') == 0 then redis.call('zrem', workers, worker) end
+                end""";
+        for (int node = 0; node < NODES; node++) {
+            String name = "jobs" + node;
+            ask(node, "ZADD", name + ":workers", "1", "a", "2", "b", "3", "c", "9", "alive");
+            for (String worker : List.of("a", "b", "c", "alive"))
+                ask(node, "SADD", name + ":taken." + worker + ".mail", worker + 1, worker + 2);
+            ask(node, "SADD", name + ":taken.b.other", "b3");
+
+            assertThat(ask(node, "EVAL", recover, "1", name, "5")).isEqualTo("$-1");
+
+            assertThat(elements(ask(node, "LRANGE", name + ":mail", "0", "-1")))
+                    .containsExactlyInAnyOrder("a1", "a2", "b1", "b2", "c1", "c2");
+            assertThat(elements(ask(node, "ZRANGE", name + ":workers", "0", "-1")))
+                    .containsExactly("b", "alive");
+        }
+    }
+
+    private static List<String> elements(String array) {
+        return array.lines().skip(1).filter(line -> !line.startsWith("$")).toList();
     }
 
     @Test

@@ -97,7 +97,7 @@ public enum Profile {
     PROGRAMS(
             ProgramSimulation.RULES,
             ProgramSimulation.RARE_EVENTS,
-            Map.of(),
+            ProgramSimulation.UNIT_TESTED,
             ProgramSimulation::run,
             ProgramSimulation::runWithout),
     /// A cluster that loses nodes for good, so that tables lose their majority.

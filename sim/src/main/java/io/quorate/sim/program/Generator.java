@@ -106,6 +106,9 @@ public final class Generator {
     /// On real nodes, about one round in twenty shows a wrong order.
     private static final int RACE_ROUNDS = 20;
 
+    /// So many neighbouring requests over partitions usually share a transaction.
+    private static final int BURST_MAX = 18;
+
     private static final int PARAMETERS_MAX = 9;
 
     private final Chance chance;
@@ -120,6 +123,7 @@ public final class Generator {
 
     private final Map<String, List<Request>> reactions = new TreeMap<>();
     private final int elementCount;
+    private final long connectionCount;
     private int valueCount;
 
     private Generator(Chance chance, Scope scope, int number) {
@@ -127,6 +131,7 @@ public final class Generator {
         this.scope = scope;
         name = "-p" + number;
         elementCount = chance.oneIn(12) ? scope.elementsMax() : chance.oneIn(4) ? MEDIUM_ELEMENTS : 3;
+        connectionCount = chance.between(1, 4);
     }
 
     /// @param number differs from that of all other programs on the same server
@@ -142,7 +147,7 @@ public final class Generator {
                 .toList();
         List<List<List<Request>>> connections = elementCount <= MEDIUM_ELEMENTS && chance.oneIn(5)
                 ? race()
-                : Stream.generate(this::pipelines).limit(chance.between(1, 4)).toList();
+                : Stream.generate(this::pipelines).limit(connectionCount).toList();
         List<Request> finalReads =
                 new ArrayList<>(keys.keySet().stream().map(this::reading).toList());
         if (!crowd.isEmpty()) finalReads.add(command("MGET", crowd.stream()));
@@ -337,6 +342,7 @@ public final class Generator {
 
     private List<List<Request>> pipelines() {
         List<List<Request>> pipelines = new ArrayList<>();
+        if (chance.oneIn(4)) pipelines.add(burst());
         boolean onlyReads = chance.oneIn(6);
         for (long count = chance.between(1, 3); count > 0; count--) {
             pipelines.add(new ArrayList<>());
@@ -377,8 +383,31 @@ public final class Generator {
                 if (chance.oneIn(2)) addHabit(pipelines);
                 else last.add(publish());
             }
+            case 11 -> last.addAll(burst());
+            // Outside a transaction, a command about all keys is not isolated from other writers.
+            case 12 ->
+                last.add(
+                        connectionCount > 1
+                                ? read(anyKey())
+                                : Command.of(scope.ownsDatabase() && chance.oneIn(2) ? "DBSIZE" : "KEYS *" + name));
             default -> last.add(!crowd.isEmpty() && chance.oneIn(2) ? ofCrowd() : anyCommand(false));
         }
+    }
+
+    private List<Request> burst() {
+        return Stream.generate(this::shareable)
+                .limit(chance.between(BURST_MAX / 2, BURST_MAX))
+                .toList();
+    }
+
+    /// A request that may share a transaction with its neighbours.
+    private Request shareable() {
+        return switch (chance.below(16)) {
+            case 0 -> publish(List.of(anyKey()));
+            case 1, 2 -> new Request.Multi(List.of(change(anyKey()), read(anyKey())), false);
+            case 3, 4, 5, 6 -> anyCommand(false);
+            default -> change(anyKey());
+        };
     }
 
     private void addWatched(List<List<Request>> pipelines) {

@@ -1,6 +1,7 @@
 package io.quorate.sim.program;
 
 import io.quorate.core.command.Reply;
+import io.quorate.core.table.PipelineOrder;
 import io.quorate.sim.program.OneRedis.Operation;
 import io.quorate.sim.program.OneRedis.Result;
 import io.quorate.verify.history.History;
@@ -26,21 +27,14 @@ import org.jspecify.annotations.Nullable;
 /// [#check] demands one serial order of the requests in which a single Redis gives all replies. In that order:
 ///
 /// - A request takes effect between its sending and its reply, and before any of its messages arrives.
-/// - A request follows the answered requests before it on its connection, as far as the [Order] says.
+/// - A request follows the answered requests before it on its connection, with the order `connection`. With `key` it
+///   follows those that use one of its keys, and a message follows earlier writes and messages.
 /// - A refused request has no place. An uncertain one may have any later place, or none.
 ///
 /// Messages may be lost. Those of a connection arrive in their order, and at most once.
 ///
 /// Not thread-safe. Record a request before it is sent, and a reply or a message after it has come.
 public final class Transcript {
-    /// The values of `pipeline-order`.
-    public enum Order {
-        /// A request follows all earlier ones.
-        CONNECTION,
-        /// A request follows earlier ones that use one of its keys. A message follows earlier writes and messages.
-        KEY
-    }
-
     /// The result of a check.
     public sealed interface Finding {
         /// A single Redis could have given these replies.
@@ -68,10 +62,11 @@ public final class Transcript {
                             + " DBSIZE RANDOMKEY PUBLISH WATCH INFO CLIENT CONFIG SCRIPT WAIT")
                     .split(" ", -1));
 
-    /// Bounds the memory of a search: the elements and keys of all its states together.
-    private static final int SEARCHED_ELEMENTS_MAX = 100_000_000;
+    /// Bounds the memory and the time of a search: the elements and keys of all its states together.
+    private static final int SEARCHED_ELEMENTS_MAX = 5_000_000;
 
-    private static final int STATES_MAX = 50_000;
+    private static final int STATES_MIN = 1_000;
+    private static final int STATES_MAX = 20_000;
 
     /// A request that was sent.
     public final class Sent {
@@ -84,10 +79,10 @@ public final class Transcript {
         private final List<String> messages = new ArrayList<>();
         private final List<Answer> answers = new ArrayList<>();
         private final @Nullable Sent watch;
-        private Order order;
+        private PipelineOrder order;
         private long answeredAt = Long.MAX_VALUE;
 
-        private Sent(int connection, Request request, Order order) {
+        private Sent(int connection, Request request, PipelineOrder order) {
             this.connection = connection;
             this.request = request;
             this.order = order;
@@ -117,9 +112,9 @@ public final class Transcript {
             return !isUncertain() && !isRefused();
         }
 
-        /// Demands only [Order#KEY] for this request, because the setting has changed meanwhile.
+        /// Demands only [PipelineOrder#KEY] for this request, because the setting has changed meanwhile.
         public void relax() {
-            order = Order.KEY;
+            order = PipelineOrder.KEY;
         }
 
         private boolean isUncertain() {
@@ -144,7 +139,7 @@ public final class Transcript {
 
         private boolean follows(Sent earlier) {
             if (earlier.connection != connection || !earlier.isDone()) return false;
-            if (order == Order.CONNECTION && earlier.order == Order.CONNECTION) return true;
+            if (order == PipelineOrder.CONNECTION && earlier.order == PipelineOrder.CONNECTION) return true;
             if (!messages.isEmpty() && (earlier.writes() || !earlier.messages.isEmpty())) return true;
             if (has(KEYSPACE) && !earlier.keys.isEmpty() || earlier.has(KEYSPACE) && !keys.isEmpty()) return true;
             return !Collections.disjoint(keys, earlier.keys);
@@ -153,7 +148,8 @@ public final class Transcript {
         @Override
         public String toString() {
             Stream<Answer> errors = answers.stream().limit(lineCount - 1).filter(Answer::isError);
-            return "#" + number + " connection " + connection + (order == Order.KEY ? " (key)" : "") + " at " + sentAt
+            return "#" + number + " connection " + connection + (order == PipelineOrder.KEY ? " (key)" : "") + " at "
+                    + sentAt
                     + (isAnswered() ? ".." + answeredAt : "") + ": " + request + " -> "
                     + errors.map(error -> error + ", ").collect(Collectors.joining())
                     + (isAnswered() ? answers.getLast() : "no reply")
@@ -183,7 +179,7 @@ public final class Transcript {
     ///
     /// @param connection any number that no other connection has
     /// @param order the order that the server promises now
-    public Sent send(int connection, Request request, Order order) {
+    public Sent send(int connection, Request request, PipelineOrder order) {
         var sent = new Sent(connection, request, order);
         requests.add(sent);
         if (sent.has(List.of("WATCH"))) watches.put(connection, sent);
@@ -226,7 +222,7 @@ public final class Transcript {
         if (plain.isPresent()) return wrong(plain.get());
         var history = new History<Operation, Result>();
         for (Sent sent : requests) record(sent, isCalm, history);
-        int statesMax = Math.min(STATES_MAX, SEARCHED_ELEMENTS_MAX / program.weight());
+        int statesMax = Math.clamp(SEARCHED_ELEMENTS_MAX / program.weight(), STATES_MIN, STATES_MAX);
         return switch (Linearizability.check(new OneRedis(), history, statesMax)) {
             case Verdict.Linearizable _ -> new Finding.Explained();
             case Verdict.Undecided _ -> new Finding.Undecided();
@@ -274,6 +270,8 @@ public final class Transcript {
                 && sent.isAnswered()
                 && sent.answers.getLast().text().equals(Answer.NIL);
         if (sent.isRefused() || isSilent && (hasLostWatch || sent.isUncertain() && !sent.writes())) return;
+        // Outside a transaction, a command about all keys may see half of a write that runs beside it.
+        if (sent.request instanceof Request.Command && sent.has(KEYSPACE) && hasUncertainWrite()) return;
 
         var predecessors = new BitSet();
         for (Sent earlier : requests.subList(0, sent.number)) predecessors.set(earlier.number, sent.follows(earlier));

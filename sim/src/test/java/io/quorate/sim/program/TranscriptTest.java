@@ -3,9 +3,9 @@ package io.quorate.sim.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.command.Reply;
+import io.quorate.core.table.PipelineOrder;
 import io.quorate.sim.program.Request.Command;
 import io.quorate.sim.program.Transcript.Finding;
-import io.quorate.sim.program.Transcript.Order;
 import io.quorate.sim.program.Transcript.Sent;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ class TranscriptTest {
     private final Transcript transcript =
             new Transcript(new Program("-p", List.of(), List.of(), Map.of(), List.of(), Command.of("DEL a-p"), 1));
 
-    private Order order = Order.CONNECTION;
+    private PipelineOrder order = PipelineOrder.CONNECTION;
 
     private Sent send(int connection, String line) {
         return transcript.send(connection, Command.of(line), order);
@@ -40,19 +40,19 @@ class TranscriptTest {
 
     @ParameterizedTest
     @EnumSource
-    void aLaterWriteIsSeenFirstOnlyInTheOrderOfKeys(Order promised) {
+    void aLaterWriteIsSeenFirstOnlyInTheOrderOfKeys(PipelineOrder promised) {
         order = promised;
         Sent first = send(1, "INCR a-p");
         Sent second = send(1, "INCR b-p");
         send(2, "MGET a-p b-p").answered(values("nil", "1"));
         first.answered(Reply.ONE);
         second.answered(Reply.ONE);
-        assertExplained(order == Order.KEY);
+        assertExplained(order == PipelineOrder.KEY);
     }
 
     @ParameterizedTest
     @EnumSource
-    void aMessageFollowsTheWritesBeforeIt(Order promised) {
+    void aMessageFollowsTheWritesBeforeIt(PipelineOrder promised) {
         order = promised;
         Sent write = send(1, "SET a-p v");
         Sent publish = send(1, "PUBLISH -p ready");
@@ -65,7 +65,7 @@ class TranscriptTest {
 
     @ParameterizedTest
     @EnumSource
-    void anUndeclaredKeyStaysInOrder(Order promised) {
+    void anUndeclaredKeyStaysInOrder(PipelineOrder promised) {
         order = promised;
         var script = new Request.Script("", List.of(Command.of("SET A1 old")), List.of("a-p"), List.of("b-p"));
         Sent first = transcript.send(1, script, order);

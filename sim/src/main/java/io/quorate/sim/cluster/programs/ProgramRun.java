@@ -6,7 +6,6 @@ import io.quorate.core.publish.Subscriber;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.node.OpenConnection;
-import io.quorate.sim.cluster.node.SimShard;
 import io.quorate.sim.program.Program;
 import io.quorate.sim.program.Request;
 import io.quorate.sim.program.Transcript;
@@ -35,6 +34,8 @@ final class ProgramRun {
 
     private final ClusterRun<NodeProcess> run;
     private final Chance chance;
+    private final Ordering ordering;
+    private final LostDecisions faults;
     private final Program program;
     private final int database;
     private final Transcript transcript;
@@ -46,7 +47,15 @@ final class ProgramRun {
     private Runnable whenIdle = () -> {};
     private boolean isListening = true;
 
-    ProgramRun(ClusterRun<NodeProcess> run, Chance chance, Program program, int database) {
+    ProgramRun(
+            ClusterRun<NodeProcess> run,
+            Chance chance,
+            Ordering ordering,
+            LostDecisions faults,
+            Program program,
+            int database) {
+        this.faults = faults;
+        this.ordering = ordering;
         this.run = run;
         this.chance = chance;
         this.program = program;
@@ -137,13 +146,16 @@ final class ProgramRun {
     private final class Conversation {
         private final int number = ++connectionCount;
         private final NodeProcess process;
-        private final SimShard shard;
         private final OpenConnection connection;
+        private final Runnable spare;
         private final List<List<Request>> pipelines;
         private final Consumer<Boolean> then;
 
         /// The requests of the current pipeline that were sent.
         private final List<Transcript.Sent> sent = new ArrayList<>();
+
+        /// The [Ordering#changedIndex] when the current pipeline began.
+        private long orderIndex;
 
         private int current = -1;
         private long deadlineNanos;
@@ -153,13 +165,19 @@ final class ProgramRun {
             this.process = process;
             this.pipelines = pipelines;
             this.then = then;
-            shard = process.nextShard();
-            connection = new OpenConnection(process, shard, database);
+            connection = new OpenConnection(process, process.nextShard(), database);
+            spare = faults.watch(program, process.self().node(), connection);
             run.after(LOOK_NANOS, this::look);
         }
 
-        void sendNext() {
+        private void endPipeline() {
+            if (orderIndex != ordering.changedIndex()) sent.forEach(Transcript.Sent::relax);
+            orderIndex = ordering.changedIndex();
             sent.clear();
+        }
+
+        void sendNext() {
+            endPipeline();
             if (++current == pipelines.size()) {
                 end(true);
             } else if (pipelines.get(current).isEmpty()) {
@@ -174,10 +192,11 @@ final class ProgramRun {
 
         /// A pipeline sometimes arrives in pieces.
         private void sendRest() {
+            if (isOver) return;
             List<Request> pipeline = pipelines.get(current);
-            while (!isOver && sent.size() < pipeline.size()) {
+            while (sent.size() < pipeline.size()) {
                 send(pipeline.get(sent.size()));
-                if (sent.size() < pipeline.size() && chance.oneIn(8)) {
+                if (sent.size() < pipeline.size() && chance.oneIn(4 + pipeline.size())) {
                     run.after(chance.between(1, 3_000_000), this::sendRest);
                     return;
                 }
@@ -185,7 +204,7 @@ final class ProgramRun {
         }
 
         private void send(Request request) {
-            Transcript.Sent its = transcript.send(number, request, Transcript.Order.CONNECTION);
+            Transcript.Sent its = transcript.send(number, request, ordering.at(process));
             sent.add(its);
             for (List<String> words : request.lines(Request.Language.SIMULATED)) {
                 connection.send(words, reply -> {
@@ -220,6 +239,8 @@ final class ProgramRun {
         private void end(boolean isDone) {
             if (isOver) return;
             isOver = true;
+            endPipeline();
+            spare.run();
             connection.close();
             run.after(0, () -> then.accept(isDone));
         }

@@ -3,6 +3,7 @@ package io.quorate.sim.cluster.programs;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.moves.MoreShards;
 import io.quorate.sim.cluster.moves.Reshaping;
 import io.quorate.sim.cluster.node.Convergence;
@@ -11,10 +12,12 @@ import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.transactions.CommitFaults;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.SeedResult;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /// Runs seeds of a cluster that must answer generated programs as one Redis does. The seed draws the tables, the
-/// shards, the node of each connection, and whether keys move meanwhile.
+/// shards, `pipeline-order`, the node of each connection, and whether keys move meanwhile.
 public final class ProgramSimulation {
     /// Rare events that must each happen somewhere in a thousand seeds.
     public static final List<String> RARE_EVENTS = List.of(
@@ -22,12 +25,19 @@ public final class ProgramSimulation {
             ProgramWorkload.UNCERTAIN,
             ProgramWorkload.WHOLE_DATABASE,
             ProgramRun.REACTED,
+            LostDecisions.STRUCK,
+            Ordering.BY_KEY,
+            Ordering.BY_CONNECTION,
             MoreShards.RAISED,
             Reshaping.RELOCATED,
             Reshaping.SPLIT);
 
     /// The rules that this simulation tests.
-    public static final List<Rule> RULES = List.of();
+    public static final List<Rule> RULES = Rule.of(Rule.Part.ORDER);
+
+    /// Rules that only a story tests, each with its name. A transcript does not show since when a client has waited.
+    public static final Map<Rule, String> UNIT_TESTED = Collections.singletonMap(
+            Rule.SHARING_SPARES_WAITERS, "OrderStoryTest.aWaiterGetsTheElementBeforeALaterPopOfThePipeline");
 
     private static final long STORM_NANOS_MIN = 20_000_000_000L;
 
@@ -55,11 +65,17 @@ public final class ProgramSimulation {
     private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules, long seed) {
         Chance chance = run.chance().split();
         boolean gainsShards = MoreShards.isDrawn(run, Rules.ALL, seed);
-        var cluster = new NodeCluster(run, rules);
+        var cluster = new NodeCluster(
+                run,
+                rules,
+                Draws.founding(chance, Draws.nodeCount(chance), chance.oneOf(List.of(4, 4, 8))),
+                NodeCluster.Clocks.WRONG);
         if (gainsShards) cluster.with(new MoreShards(run));
         if (gainsShards || chance.oneIn(2)) cluster.with(new Reshaping(run));
+        var ordering = new Ordering(run);
         cluster.with(new Convergence(run))
-                .with(new ProgramWorkload(run, 3, true))
+                .with(ordering)
+                .with(new ProgramWorkload(run, ordering))
                 .with(() -> run.runUntil(HEAD_START_NANOS));
         return chance.oneIn(3) ? cluster.with(new CommitFaults(run)) : cluster;
     }

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 /// Runs generated programs, a few at a time, and checks each when it has ended: see [Transcript]. In the calm, programs
 /// must also end without a refusal.
-public final class ProgramWorkload implements ClusterWorkload {
+final class ProgramWorkload implements ClusterWorkload {
     static final String EXPLAINED = "a program is explained";
     static final String UNCERTAIN = "a program with an uncertain write is explained";
     static final String WHOLE_DATABASE = "a program with a database of its own is explained";
@@ -27,13 +27,16 @@ public final class ProgramWorkload implements ClusterWorkload {
     private static final List<String> TABLES =
             List.of("hashed partition=hash", "single partition=one", "sorted partition=range");
 
-    /// The database that programs share. No other workload uses it.
+    /// The database that programs share.
     private static final int SHARED_DATABASE = 8;
 
     private static final int DATABASE_COUNT = 16;
 
     /// More than a node reads in one turn.
     private static final int ELEMENTS_MAX = 1_500;
+
+    /// Programs that run at a time.
+    private static final int LANES = 6;
 
     private static final int KEYS_MAX = 200;
     private static final long THINK_NANOS_MAX = 100_000_000;
@@ -45,7 +48,8 @@ public final class ProgramWorkload implements ClusterWorkload {
     private final Chance chance;
     private final Callers callers;
     private final ControlPlaneView<NodeProcess> view;
-    private final int laneCount;
+    private final Ordering ordering;
+    private final LostDecisions faults;
     private final List<String> prefixes = new ArrayList<>(List.of(""));
 
     /// Databases without keys, in which no write can still take effect.
@@ -60,18 +64,16 @@ public final class ProgramWorkload implements ClusterWorkload {
 
     private long requestCount;
 
-    /// @param laneCount number of programs that run at a time
-    /// @param ownsDatabases true if no other workload has keys
-    public ProgramWorkload(ClusterRun<NodeProcess> run, int laneCount, boolean ownsDatabases) {
+    ProgramWorkload(ClusterRun<NodeProcess> run, Ordering ordering) {
         this.run = run;
-        this.laneCount = laneCount;
+        this.ordering = ordering;
         chance = run.chance().split();
         callers = new Callers(run);
+        faults = new LostDecisions(run);
         view = new ControlPlaneView<>(run.fleet());
-        if (ownsDatabases)
-            IntStream.range(0, DATABASE_COUNT)
-                    .filter(database -> database != SHARED_DATABASE)
-                    .forEach(emptyDatabases::add);
+        IntStream.range(0, DATABASE_COUNT)
+                .filter(database -> database != SHARED_DATABASE)
+                .forEach(emptyDatabases::add);
     }
 
     @Override
@@ -79,13 +81,13 @@ public final class ProgramWorkload implements ClusterWorkload {
         for (String definition : TABLES) {
             if (chance.oneIn(2)) continue;
             String table = definition.split(" ", -1)[0];
-            callers.create(definition, () -> {
+            callers.create(definition + (chance.oneIn(4) ? " max-bytes=1gib" : ""), () -> {
                 prefixes.add(table + ":");
                 if (definition.endsWith("range"))
                     callers.ask(callers.newClient(), _ -> {}, "TABLE", "SPLIT", table, table + ":5");
             });
         }
-        for (int i = 0; i < laneCount; i++) repeat();
+        for (int i = 0; i < LANES; i++) repeat();
     }
 
     private void repeat() {
@@ -100,8 +102,8 @@ public final class ProgramWorkload implements ClusterWorkload {
         boolean ownsDatabase = !emptyDatabases.isEmpty() && chance.oneIn(4);
         int database = ownsDatabase ? emptyDatabases.remove() : SHARED_DATABASE;
         var scope = new Generator.Scope(List.copyOf(prefixes), ELEMENTS_MAX, KEYS_MAX, ownsDatabase, false);
-        var program =
-                new ProgramRun(run, chance.split(), Generator.draw(chance.split(), scope, ++programCount), database);
+        var program = new ProgramRun(
+                run, chance.split(), ordering, faults, Generator.draw(chance.split(), scope, ++programCount), database);
         long metadataIndex = view.newest().index();
         boolean followsFlawless = !run.isOpen() && flawlessCount > 0;
         runningCount++;

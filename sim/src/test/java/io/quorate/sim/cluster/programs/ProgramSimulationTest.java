@@ -1,0 +1,48 @@
+package io.quorate.sim.cluster.programs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.Soak;
+import io.quorate.core.rule.Rule;
+import io.quorate.sim.KnownSeeds;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class ProgramSimulationTest {
+    private static final int SEEDS = Soak.count(1, 3);
+
+    @Test
+    @Tag("fast")
+    @Tag("seeds")
+    void noSeedFindsAnything() {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            assertThat(ProgramSimulation.run(seed).violation())
+                    .as("./quorate sim --profile programs --seed %d", seed)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void theSameSeedGivesTheSameTrace() {
+        assertThat(ProgramSimulation.run(5).traceHash())
+                .isEqualTo(ProgramSimulation.run(5).traceHash());
+    }
+
+    static Stream<Rule> simulated() {
+        return ProgramSimulation.RULES.stream()
+                .filter(rule -> !ProgramSimulation.UNIT_TESTED.containsKey(rule))
+                .filter(KnownSeeds::isSought);
+    }
+
+    @ParameterizedTest
+    @MethodSource("simulated")
+    @Tag("slow")
+    @Tag("rules")
+    void aDroppedRuleIsCaught(Rule rule) {
+        KnownSeeds.assertCaught("programs", rule, ProgramSimulation::run, ProgramSimulation::runWithout);
+    }
+}
