@@ -12,6 +12,7 @@ import io.quorate.core.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A single run of a command: its arguments, the state it reads and writes, its time and its random numbers.
@@ -57,8 +58,7 @@ public final class Execution {
 
     private @Nullable Object draft;
     private @Nullable Held held;
-    private @Nullable Prebuilt prebuilt;
-    private boolean hasBuiltWhole;
+    private Supplier<@Nullable Prebuilt> prebuilt = () -> null;
 
     /// State that the commands of a transaction share, and that must be freed whether or not their run counts.
     public interface Held {
@@ -209,25 +209,16 @@ public final class Execution {
         return outer == null ? isShared : outer.isShared();
     }
 
-    /// Lets the parts of this run have their large values built in pieces; null has them built whole.
-    public void buildWith(@Nullable Prebuilt values) {
+    /// Lets the parts of this run have their large values built in pieces.
+    ///
+    /// @param values gives null if they have to be built whole
+    public void buildWith(Supplier<@Nullable Prebuilt> values) {
         prebuilt = values;
-    }
-
-    /// Notes that a part of the run builds a large value whole, which could be [Prebuilt].
-    public void buildsWhole() {
-        if (outer == null) hasBuiltWhole = true;
-        else outer.buildsWhole();
-    }
-
-    /// See [#buildsWhole].
-    public boolean hasBuiltWhole() {
-        return hasBuiltWhole;
     }
 
     /// See [#buildWith].
     public @Nullable Prebuilt prebuilt() {
-        return outer == null ? prebuilt : outer.prebuilt();
+        return outer == null ? prebuilt.get() : outer.prebuilt();
     }
 
     /// True if the command may return [Reply.Continued], and so work in pieces.

@@ -120,6 +120,7 @@ final class ScriptCalls implements Calls {
             } catch (NotResidentException missing) {
                 LongScript longScript = node.longScript();
                 if (callCount > REPEATED_CALLS_MAX && !longScript.isRunning(transaction)) throw new CutShort();
+                if (command.isAboutAllKeys() && transaction.shouldWaitInPlace()) throw new CutShort(); // a loop of SCAN
                 if (!transaction.rewind(mark) || !longScript.awaitRows(transaction, missing)) throw missing;
                 part.rewind();
             }

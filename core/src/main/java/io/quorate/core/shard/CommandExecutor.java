@@ -1,18 +1,21 @@
 package io.quorate.core.shard;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Continuation;
 import io.quorate.core.command.CutShort;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.PartObserver;
+import io.quorate.core.command.Prebuilt;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.shard.blocking.BlockingRequests;
+import io.quorate.core.shard.coordinator.SpanningRequests;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.hold.LockTable;
 import io.quorate.core.shard.partition.Partition;
 import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Prefix;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.RowSource;
@@ -37,6 +40,8 @@ import org.jspecify.annotations.Nullable;
 /// follows the same rules. A script that takes longer than a turn is dropped as well, and runs again beside the shard's
 /// thread ([LongScript]).
 final class CommandExecutor {
+    private static final Tag<Prebuilt> ORDERS = new Tag<>();
+
     private final ShardContext shard;
     private final Features features;
     private final LongScript longScript;
@@ -95,8 +100,7 @@ final class CommandExecutor {
         execution.runsIn(request.target().number());
         execution.observeParts(parts);
         features.idleTimes.prepare(request, execution.transaction());
-        RowSource source = request.source();
-        if (source != null) execution.buildWith(source.prebuilt());
+        if (request.isExec() || request.command().isScripting()) execution.buildWith(() -> prebuiltOf(request));
         if (shard.partitions().hasSalt()) {
             execution.interceptWith(features.salt);
             execution.transaction().showing(features.salt::isShown);
@@ -104,14 +108,15 @@ final class CommandExecutor {
         return execution;
     }
 
-    /// True if a `MULTI` or a script that is too large for its partition may succeed as a transaction, which builds
-    /// large values in pieces.
-    private boolean mayPrebuild(Request request, Execution execution) {
-        return execution.hasBuiltWhole()
-                && request.source() == null
-                && shard.partitions().hasTransactions()
+    /// A run within one partition that orders a value starts again as a transaction, which can build it in pieces.
+    private @Nullable Prebuilt prebuiltOf(Request request) {
+        RowSource source = request.source();
+        if (source != null) return source.prebuilt();
+        boolean mayWiden = shard.partitions().hasTransactions()
                 && shard.partitions().hasLevel(FeatureLevel.ONE_REDIS)
-                && !request.connection().seesCluster();
+                && !request.connection().seesCluster()
+                && !SpanningRequests.changesLock(request);
+        return mayWiden ? request.state(ORDERS, Prebuilt::new) : null;
     }
 
     private Transaction transactionOf(Request request) {
@@ -195,7 +200,8 @@ final class CommandExecutor {
             boolean waits = features.firstUses.isWorthWaiting(reply) && !longScript.isOf(request.connection());
             if (waits) return features.firstUses.awaitLevel(request);
         } catch (TooLargeException tooLarge) {
-            if (mayPrebuild(request, execution)) {
+            Prebuilt orders = request.find(ORDERS);
+            if (orders != null && orders.takeOrder() != null) {
                 router.widen(request);
                 return execute(request);
             }

@@ -412,7 +412,8 @@ class SpanningBuildStoryTest {
     @Test
     void theSweepSparesThePiecesOfAnIntent() {
         assertThat(membersAfterALateFailover(Rules.ALL)).isSubsetOf(COUNT, COUNT + 1);
-        assertThat(membersAfterALateFailover(Rules.without(Rule.INTENT_HOLDS_PIECES))).anyMatch(count -> count < COUNT);
+        assertThat(membersAfterALateFailover(Rules.without(Rule.INTENT_HOLDS_PIECES)))
+                .anyMatch(count -> count < COUNT);
     }
 
     @Test
@@ -430,7 +431,8 @@ class SpanningBuildStoryTest {
     @Test
     void aTransactionInstallsSeveralValuesAtOnceWhileReadersGoOn() {
         startWithASet(prebuilding(Rules.ALL));
-        ClusterNode.Session session = begin("WATCH a", "MULTI", "EXPIRE b 100", "RENAME b a", "COPY a c", "PTTL c", "EXEC");
+        ClusterNode.Session session =
+                begin("WATCH a", "MULTI", "EXPIRE b 100", "RENAME b a", "COPY a c", "PTTL c", "EXEC");
         while (session.heard().size() < 7) {
             ClusterNode.Session reader = say(2, "EXISTS b c");
             for (long id = 1; id <= 3; id++) cluster.node(id).env.advance(Duration.ofMillis(100));
@@ -466,6 +468,16 @@ class SpanningBuildStoryTest {
     @Test
     void aRunWithOtherInputsBuildsItsOwnValue() {
         assertThat(copyEqualsItsSource(Rules.ALL)).isTrue();
-        assertThat(copyEqualsItsSource(Rules.without(Rule.PREBUILT_FROM_SAME_INPUTS))).isFalse();
+        assertThat(copyEqualsItsSource(Rules.without(Rule.PREBUILT_FROM_SAME_INPUTS)))
+                .isFalse();
+    }
+
+    @Test
+    void aTransactionWithinOnePartitionBuildsInPiecesToo() {
+        ask(1, "RPUSH d " + many(16_000, i -> "m" + i));
+        ClusterNode.Session session = begin("WATCH d", "MULTI", "RENAME d a", "RPOP a", "LLEN a", "EXEC");
+        cluster.rest();
+
+        assertThat(session.lastHeard()).isEqualTo("[OK, m15999, 15999]");
     }
 }

@@ -282,7 +282,6 @@ class TransactionStoryTest {
                 .contains("strictly serializable", "100.0 % of the writes", "hash tag jobs:{mail}:", "partition=one");
     }
 
-    
     @Test
     void allReplicasOfTheHomeAcknowledgeAlsoUnderItsNextLeader() {
         cluster = new ShardCluster(Rules.ALL, _ -> SpanningMap.with("ack=all")).lead(OF_B, 1, 2);
@@ -300,5 +299,15 @@ class TransactionStoryTest {
         cluster.node(3).assign(OF_B, second);
         cluster.rest();
         assertThat(heard).containsExactly("OK");
+    }
+
+    @Test
+    void theHoldsOfARequestWithManyArgumentsOutlastALongerSilence() {
+        cluster.rest();
+        interrupt(1, "MSET" + " a 1 b 1".repeat(10_000), 2);
+        cluster.isolate(1);
+        List<String> writer = ask(2, "SET b 2");
+        cluster.rest(Duration.ofSeconds(2));
+        assertThat(writer).isEmpty();
     }
 }

@@ -1,7 +1,5 @@
 package io.quorate.core.command.element;
 
-import java.util.Objects;
-import io.quorate.core.command.Prebuilt;
 import io.quorate.core.collection.Extent;
 import io.quorate.core.collection.Filling;
 import io.quorate.core.collection.Making;
@@ -9,6 +7,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Continuation;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.Prebuilt;
 import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.store.Head;
@@ -19,6 +18,7 @@ import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A command that builds a collection of any size, a piece per turn, and then installs it at once.
@@ -36,6 +36,9 @@ public final class Building implements Continuation {
     /// A `MULTI` or a script runs again for each value that is built in pieces. So it builds a value whole, unless the
     /// command's keys have the elements of this many.
     private static final int WHOLE_PIECES = 50;
+
+    /// The same within one partition, where a whole value costs less.
+    private static final int LOCAL_WHOLE_PIECES = 150;
 
     /// The bytes of elements that count as one more element.
     private static final int ELEMENT_BYTES = 256;
@@ -85,13 +88,13 @@ public final class Building implements Continuation {
         int countMax = limits.rowsPerTurnMax();
         boolean mayBeAlone = execution.isAlone() || execution.isShared();
         if (!mayBeAlone && !limits.areForOneTurn()) {
-            Prebuilt prebuilt = execution.prebuilt();
-            var part = new Building(body, plan, before, prebuilt == null ? countMax : transaction.rules().limit(countMax, 1));
-            long wholeCount = prebuilt == null ? WHOLE_PIECES : transaction.rules().limit(WHOLE_PIECES, 1);
-            if (part.elementCount(transaction) > wholeCount * part.pieceCountMax) {
-                if (prebuilt != null) return part.takeOrOrder(execution, prebuilt);
-                execution.buildsWhole();
-            }
+            boolean spans = transaction.spansPartitions();
+            var part =
+                    new Building(body, plan, before, spans ? transaction.rules().limit(countMax, 1) : countMax);
+            long wholeCount = spans ? transaction.rules().limit(WHOLE_PIECES, 1) : LOCAL_WHOLE_PIECES;
+            Prebuilt prebuilt =
+                    part.elementCount(transaction) > wholeCount * part.pieceCountMax ? execution.prebuilt() : null;
+            if (prebuilt != null) return part.takeOrOrder(execution, prebuilt);
         }
         if (!mayBeAlone || limits.areForOneTurn() || !transaction.takesPieces())
             return new Building(body, plan, before, Integer.MAX_VALUE).goOn(execution, Long.MAX_VALUE);
@@ -142,7 +145,8 @@ public final class Building implements Continuation {
         for (int i = 0; i < before.size(); i++) {
             Head prefix = before.get(i);
             if (prefix == null || prefix.generation() == Head.NO_GENERATION) continue;
-            Extent extent = Extent.of(Objects.requireNonNull(transaction.head(plan.keys().get(i))));
+            Extent extent = Extent.of(
+                    Objects.requireNonNull(transaction.head(plan.keys().get(i))));
             count += extent.count() + extent.bytes() / ELEMENT_BYTES;
         }
         return count;
@@ -158,7 +162,8 @@ public final class Building implements Continuation {
         }
         Making.Progress progress = piece(transaction, (long) FIRST_PIECES * pieceCountMax);
         if (progress.rest() == null) return plan.end().put(transaction, progress.made());
-        prebuilt.order(new Prebuilt.Order(Prebuilt.inputsOf(execution, plan.keys()), transaction, plan.key(), rest, pieceCountMax));
+        prebuilt.order(new Prebuilt.Order(
+                Prebuilt.inputsOf(execution, plan.keys()), transaction, plan.key(), rest, pieceCountMax));
         throw TooLargeException.of("builds a large value in pieces");
     }
 

@@ -1,13 +1,12 @@
 package io.quorate.core.shard.coordinator;
 
-import io.quorate.core.store.TooLargeException;
-import io.quorate.core.collection.Making;
-import io.quorate.core.command.Prebuilt;
 import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 
+import io.quorate.core.collection.Making;
 import io.quorate.core.command.Continuation;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.Prebuilt;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.keyspace.HeadFilter;
@@ -33,6 +32,7 @@ import io.quorate.core.store.Page;
 import io.quorate.core.store.RowGate;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
+import io.quorate.core.store.TooLargeException;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.time.HybridTime;
 import io.quorate.core.txn.Generations;
@@ -65,8 +65,8 @@ final class SpanningRequest implements RowSource {
     private static final int PATIENCE_MILLIS = 700;
 
     private static final int PATIENCE_MILLIS_MAX = 5_600;
-    /// Commands or keys, and bytes of keys, for which a hold lasts a millisecond longer: enough for a busy node.
-    private static final int COMMANDS_A_MILLI = 4;
+    /// Arguments, and bytes of rows, for which a hold lasts a millisecond longer: enough for a busy node.
+    private static final int ARGUMENTS_A_MILLI = 10;
 
     private static final int BYTES_A_MILLI = 16 << 10;
 
@@ -84,6 +84,7 @@ final class SpanningRequest implements RowSource {
     /// The rows that each attempt holds from its start, each with whether it is needed whole.
     private final Map<RowKey, Boolean> known = new LinkedHashMap<>();
     private long knownBytes;
+    private long argumentCount;
 
     /// The partitions in which an attempt has met another one.
     private final Set<Integer> contended = new TreeSet<>();
@@ -135,6 +136,7 @@ final class SpanningRequest implements RowSource {
         for (Invocation part : MultiState.partsOf(request)) {
             for (Key key : part.keys()) know(key.head(), part.command().readsValues());
             for (RowKey row : part.options().rows()) know(row, true);
+            argumentCount += part.arguments().length;
             isAboutAll |= Keyspace.maySpan(part.command());
         }
         if (!request.isExec()) return;
@@ -248,8 +250,9 @@ final class SpanningRequest implements RowSource {
 
     /// The time for which this node may be silent, milliseconds. It is silent while it runs the request.
     private int patience() {
-        int forCommands = Math.max(MultiState.partsOf(request).size(), known.size()) / COMMANDS_A_MILLI;
-        return Math.min(patienceMillis + forCommands, PATIENCE_MILLIS_MAX) + (int) (knownBytes / BYTES_A_MILLI);
+        long forArguments = Math.max(argumentCount, known.size()) / ARGUMENTS_A_MILLI;
+        long bytes = Math.min(knownBytes + argumentCount * TxnLimits.ROW_BYTES, owner.attempts().bytesMax);
+        return (int) (Math.min(patienceMillis + forArguments, PATIENCE_MILLIS_MAX) + bytes / BYTES_A_MILLI);
     }
 
     @Override
@@ -451,7 +454,13 @@ final class SpanningRequest implements RowSource {
     }
 
     private Build beginBuild(Key destination) {
-        build = new Build(Objects.requireNonNull(attempt), Objects.requireNonNull(rows), known.keySet(), destination, shard.env().random(), build);
+        build = new Build(
+                Objects.requireNonNull(attempt),
+                Objects.requireNonNull(rows),
+                known.keySet(),
+                destination,
+                shard.env().random(),
+                build);
         return build;
     }
 
@@ -482,7 +491,9 @@ final class SpanningRequest implements RowSource {
         RemoteRows its = Objects.requireNonNull(rows);
         startAfresh();
         stillRuns();
-        if (order.run().mayGrow() && !owner.haveRoom(Collections.singleton(now.home()), its.terms().demand().ack())) {
+        if (order.run().mayGrow()
+                && !owner.haveRoom(
+                        Collections.singleton(now.home()), its.terms().demand().ack())) {
             ending = () -> new Verdict.Refuse(Backpressure.DISK_FULL);
             goOn();
             return;

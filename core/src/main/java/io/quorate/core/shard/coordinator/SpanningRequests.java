@@ -138,8 +138,8 @@ public final class SpanningRequests implements Holder {
     /// Lets a request run once its keys are held.
     public Verdict hold(Request request) {
         if (request.source() == null) {
+            if (changesLock(request)) return new Verdict.Refuse(Reply.error(LOCKS));
             for (Invocation part : MultiState.partsOf(request)) {
-                if (LockCommands.changesLock(part.command())) return new Verdict.Refuse(Reply.error(LOCKS));
                 if (part.command().isAboutAllKeys()
                         && !(Keyspace.maySpan(part.command())
                                 && shard.partitions().hasLevel(FeatureLevel.ONE_REDIS))) {
@@ -153,6 +153,11 @@ public final class SpanningRequests implements Holder {
             request.heldBy(this);
         }
         return of(request).proceed();
+    }
+
+    /// True if a request changes a lock, which a transaction cannot.
+    public static boolean changesLock(Request request) {
+        return MultiState.partsOf(request).stream().anyMatch(part -> LockCommands.changesLock(part.command()));
     }
 
     /// Gives up the holds of a request that waits for something else.
