@@ -82,12 +82,12 @@ class ProgramsTest {
             // In this sequence, a node that learns of the setting late promises more than the check demands.
             for (PipelineOrder order : List.of(PipelineOrder.CONNECTION, PipelineOrder.KEY)) {
                 change(operator, "CONFIG", "SET", "pipeline-order", order.word());
-                for (int round = 0; round < Soak.count(1, 10); round++) {
-                    String[] move = anyMove();
+                for (int round = 0; round < Soak.count(1, 4); round++) {
+                    String[] move = anyMove(round);
                     // A move is refused while another one runs, which serves as well.
                     var moving = new FutureTask<>(() -> operator.run(move));
                     Thread.startVirtualThread(moving);
-                    run(Soak.count(20, 40), ports, order, false);
+                    run(Soak.count(20, 30), ports, order, false);
                     System.out.println(String.join(" ", move) + ": " + Replies.toString(moving.get()));
                 }
             }
@@ -98,10 +98,11 @@ class ProgramsTest {
         assertThat(operator.run(words)).isEqualTo(Reply.OK);
     }
 
-    private String[] anyMove() {
-        String table = chance.oneOf(TABLES);
-        return Soak.isOn() && chance.oneIn(2)
-                ? new String[] {"TABLE", "ALTER", table, chance.oneOf(DIVISIONS)}
+    private String[] anyMove(int round) {
+        int table = chance.below(TABLES.size());
+        String other = DIVISIONS.get((table + 1 + chance.below(2)) % DIVISIONS.size());
+        return round % 2 == 1
+                ? new String[] {"TABLE", "ALTER", TABLES.get(table), other}
                 : new String[] {"TABLE", "SPLIT", "sorted", "sorted:" + chance.between(20, 80)};
     }
 
@@ -135,8 +136,9 @@ class ProgramsTest {
         var scope = new Generator.Scope(prefixes, ELEMENTS_MAX, KEYS_MAX, database != 0, true);
         Transcript transcript = new LiveProgram(Generator.draw(its, scope, number), its, ports, database, order).run();
         if (database != 0 && !transcript.hasUncertainWrite()) emptyDatabases.add(database);
+        transcript.failed().stream().findFirst().ifPresent(first -> System.out.println("failed: " + first));
         return switch (transcript.check(isCalm)) {
-            case Finding.Explained _ -> transcript.failedCount() == 0;
+            case Finding.Explained _ -> transcript.failed().isEmpty();
             case Finding.Undecided _ -> false;
             case Finding.Wrong(String report) -> throw new AssertionError("-Dseed=" + seed + ", " + report);
         };

@@ -196,9 +196,9 @@ public final class Transcript {
         return requests.size();
     }
 
-    /// Number of requests that are not [done][Sent#isDone].
-    public long failedCount() {
-        return requests.stream().filter(sent -> !sent.isDone()).count();
+    /// The requests that are not [done][Sent#isDone].
+    public List<Sent> failed() {
+        return requests.stream().filter(sent -> !sent.isDone()).toList();
     }
 
     /// True if a write may still take effect.

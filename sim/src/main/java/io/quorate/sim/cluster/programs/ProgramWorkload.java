@@ -110,7 +110,7 @@ final class ProgramWorkload implements ClusterWorkload {
         program.begin(transcript -> {
             runningCount--;
             requestCount += transcript.requestCount();
-            flawlessCount = transcript.failedCount() == 0 ? flawlessCount + 1 : 0;
+            flawlessCount = transcript.failed().isEmpty() ? flawlessCount + 1 : 0;
             boolean isCalm =
                     followsFlawless && flawlessCount > 0 && view.newest().index() == metadataIndex;
             judge(transcript, isCalm, ownsDatabase);
