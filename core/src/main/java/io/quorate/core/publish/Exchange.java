@@ -6,7 +6,11 @@ import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
 import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.order.Outbox;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.core.store.KeyEvents;
+import io.quorate.core.wire.ByteSink;
+import io.quorate.core.wire.ByteSource;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -131,7 +135,28 @@ public final class Exchange {
         subscriptions.deliver(kind, channel, payload);
     }
 
-    /// As above, for a client of another node.
+    /// As above, for a request that takes effect now: the message passes its connection's [Outbox].
+    public void publish(Connection connection, Kind kind, byte[] channel, byte[] payload) {
+        Outbox.add(connection, () -> {
+            Optional<ShardId> origin = connection.client().origin();
+            if (origin.isEmpty() || neighbours == null) {
+                publish(kind, channel, payload);
+                return;
+            }
+            var message = new ByteSink(channel.length + payload.length + 32);
+            message.putText(kind.name());
+            message.putSized(channel);
+            message.putSized(payload);
+            if (!connection.client().takesBack(message.toByteArray())) publish(origin, kind, channel, payload);
+        });
+    }
+
+    /// Publishes a message that has come back with the replies of another shard.
+    public void publishReturned(ByteSource message) {
+        publish(message.getOneOf(Kind.values()), message.getSized(), message.getSized());
+    }
+
+    /// Publishes a message for a client of another node, apart from its replies.
     ///
     /// @param origin that node; empty for this one
     public void publish(Optional<ShardId> origin, Kind kind, byte[] channel, byte[] payload) {

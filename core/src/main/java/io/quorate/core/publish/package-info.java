@@ -5,9 +5,8 @@
 /// number of those at another one. [EventSetting] says which events of keys are published.
 ///
 /// Holds: a message reaches each subscriber at most once, and the messages of one client in their order. It may be lost
-/// with a connection, as in Redis: nothing is stored. May use `command`, `identity`, `rpc`, `shard.env`, `store`,
-/// `wire`.
-/// Used by `server`.
+/// with a connection, as in Redis: nothing is stored. May use `command`, `identity`, `rpc`, `shard.env`, `shard.order`,
+/// `shard.request`, `store`, `wire`. Used by `server`.
 @NullMarked
 package io.quorate.core.publish;
 

@@ -29,6 +29,11 @@ record Answer(long session, long number, boolean isNotDone, Reply reply, Optiona
         return new Answer(session, 0, true, Reply.OK, Optional.empty());
     }
 
+    /// Returns a message that a client has published. It belongs to no session, because that client may have left.
+    static Answer published(byte[] message) {
+        return new Answer(PresenceQuestions.SESSION, 0, false, Reply.bulk(message), Optional.empty());
+    }
+
     boolean isStillRunning() {
         return number == 0 && isNotDone;
     }

@@ -78,6 +78,14 @@ final class Inlet {
         outflow.say(Answer.askAgain(PresenceQuestions.SESSION).encoded(), router.nowNanos());
     }
 
+    /// See [io.quorate.core.shard.request.Client#takesBack]. A message does not wait for room, as answers do.
+    boolean takesBack(byte[] message) {
+        boolean fits = outflow.bytes() + message.length <= Math.min(bytesMax(), config.messageBytesMax() / 2);
+        if (isClosed || !fits || router.level(name.origin().node()) < FeatureLevel.ONE_REDIS) return false;
+        outflow.say(Answer.published(message).encoded(), router.nowNanos());
+        return true;
+    }
+
     /// Most bytes under way at a time.
     long bytesMax() {
         return config.linkBytesMax();

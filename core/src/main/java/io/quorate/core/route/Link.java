@@ -1,5 +1,6 @@
 package io.quorate.core.route;
 
+import io.quorate.core.command.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -87,7 +88,8 @@ final class Link {
 
     private void take(Answer answer) {
         if (answer.session() == PresenceQuestions.SESSION) {
-            router.later(this::confirmPresence); // behind the closed connections that this turn finds
+            if (answer.reply() instanceof Reply.Bulk message) router.publish(message);
+            else router.later(this::confirmPresence); // behind the closed connections that this turn finds
             return;
         }
         Session session = sessions.get(answer.session());

@@ -211,4 +211,9 @@ final class RemoteSession implements Client {
     public boolean touchesKeys() {
         return touchesKeys;
     }
+
+    @Override
+    public boolean takesBack(byte[] message) {
+        return inlet.takesBack(message);
+    }
 }

@@ -56,6 +56,7 @@ public final class Router implements RemoteLeaders, PeerService {
     /// Round trips of an election of the controller, of its decision, and of a takeover.
     private static final int FAILOVER_ROUND_TRIPS = 8;
 
+    private Consumer<ByteSource> publisher = _ -> {};
     private final ProcessId self;
     private final ShardId own;
     private final Env env;
@@ -435,5 +436,14 @@ public final class Router implements RemoteLeaders, PeerService {
                 || inlets.values().stream().anyMatch(Inlet::hasSessions);
         if (isBusy) tickWithin(TICK_NANOS);
         else if (hasSessions) tickWithin(IDLE_TICK_NANOS);
+    }
+
+    /// Sets the receiver of the messages that this shard's clients have published in forwarded requests.
+    public void publishWith(Consumer<ByteSource> receiver) {
+        publisher = receiver;
+    }
+
+    void publish(Reply.Bulk message) {
+        publisher.accept(new ByteSource(message.bytes(), message.offset(), message.length()));
     }
 }

@@ -128,6 +128,7 @@ public final class NodeRuntime {
         var callbacks = new Callbacks();
         var router = new Router(
                 self, shards.own(), callbacks, routing.leaders(), settings.route(), rules, node.replicas()::carry);
+        router.publishWith(services.exchange()::publishReturned);
         List<Command> commands = new ArrayList<>(settings.commands());
         commands.addAll(services.commands());
         shard = new ClusterShard(

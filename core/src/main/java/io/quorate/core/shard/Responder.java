@@ -35,6 +35,7 @@ record Responder(ShardContext shard, Features features, KeyspaceCounts counts, C
         }
         shard.scheduler().release(request);
         Reply reply = takeEffect(request, execution, result, done);
+        features.order.post(request, seen, done);
         counts.ran(execution.transaction());
         if (execution.database() != request.options().database())
             request.connection().select(execution.database());

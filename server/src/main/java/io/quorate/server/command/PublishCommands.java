@@ -18,6 +18,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.publish.Exchange;
 import io.quorate.core.publish.Kind;
 import io.quorate.core.publish.Subscriptions;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.server.net.ClientConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -205,7 +206,7 @@ final class PublishCommands {
         Reply count = Reply.integer(exchange().receivers(kind, channel));
         execution.effect(() -> {
             execution.caller().awaitReply();
-            exchange().publish(ClientConnection.origin(execution.caller()), kind, channel, payload);
+            exchange().publish((Connection) execution.caller(), kind, channel, payload);
         });
         return count;
     }

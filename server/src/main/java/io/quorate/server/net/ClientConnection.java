@@ -9,7 +9,6 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.quorate.core.command.Caller;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.ShardId;
 import io.quorate.core.identity.User;
 import io.quorate.core.publish.Subscriber;
 import io.quorate.core.shard.Shard;
@@ -352,11 +351,6 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     @Override
     public void awaitReply() {
         inbox.awaitReply();
-    }
-
-    /// The shard that forwards a caller's requests; empty for a client of this shard.
-    public static Optional<ShardId> origin(Caller caller) {
-        return ((Connection) caller).client().origin();
     }
 
     /// The values that the client keeps, as far as this node knows.

@@ -3,6 +3,7 @@ package io.quorate.core.shard.forwarding;
 import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
 
+import io.quorate.core.command.Command;
 import io.quorate.core.command.Databases;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.PartitionId;
@@ -284,7 +285,7 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
                 terms.user(),
                 target.number(),
                 requests,
-                target.mayWrite(),
+                target.mayWrite() || publishes(parts),
                 watch,
                 refusal,
                 then,
@@ -292,6 +293,15 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
                 request.mayBeStale(),
                 shard.rules().hold(Rule.REQUEST_BRINGS_SCRIPTS) ? request.scripts() : List.of()));
         return new Verdict.Answer(held);
+    }
+
+    /// True if a transaction has a message. Like a write, it is not sent again after a silence.
+    private static boolean publishes(List<Invocation> parts) {
+        for (int i = 0; i < parts.size(); i++) {
+            Command command = parts.get(i).command();
+            if (command.is(Command.Flag.PUBSUB) && command.is(Command.Flag.MAY_REPLICATE)) return true;
+        }
+        return false;
     }
 
     /// Has the leaders of several partitions each watch their keys of a `WATCH`.

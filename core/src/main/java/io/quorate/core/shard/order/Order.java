@@ -52,4 +52,10 @@ public record Order(ShardContext shard) {
     public void sentAway(Request request) {
         request.connection().state(AWAY, Away::new).add(Step.of(request, shard.partitions()));
     }
+
+    /// Sends the messages of a run that has taken effect: see [Outbox].
+    public void post(Request request, long seen, long done) {
+        if (!Outbox.post(shard, request, seen, done) || request.connection().isNode()) return;
+        request.connection().state(AWAY, Away::new).add(Step.of(Step.Kind.MESSAGE, request.target(), true));
+    }
 }

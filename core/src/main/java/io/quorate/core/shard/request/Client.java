@@ -59,6 +59,13 @@ public interface Client {
         return Optional.empty();
     }
 
+    /// Returns a published message to the [#origin], in front of the replies that have not left yet.
+    ///
+    /// @return false if it has to take another way
+    default boolean takesBack(byte[] message) {
+        return false;
+    }
+
     /// The user on whose behalf the client's next request is carried out. Read when that request begins.
     User user();
 

@@ -170,8 +170,8 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
                 .does(execution -> {
                     byte[] channel = execution.argument(1);
                     byte[] payload = execution.argument(2);
-                    Client client = ((Connection) execution.caller()).client();
-                    execution.effect(() -> exchange.publish(client.origin(), Kind.CHANNEL, channel, payload));
+                    var connection = (Connection) execution.caller();
+                    execution.effect(() -> exchange.publish(connection, Kind.CHANNEL, channel, payload));
                     return Reply.integer(exchange.receivers(Kind.CHANNEL, channel));
                 });
     }

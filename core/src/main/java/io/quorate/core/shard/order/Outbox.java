@@ -1,0 +1,70 @@
+package io.quorate.core.shard.order;
+
+import io.quorate.core.shard.request.Attachments.Tag;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.PendingReply;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.ShardContext;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The messages that a connection's requests have published, and that have not left yet.
+///
+/// A message of a script or a `MULTI` tells of what that has read and written. So it waits as the reply does, and is
+/// dropped if a failover may have undone the request. It does not depend on the reply, because the client may leave.
+public final class Outbox {
+    private static final Tag<Outbox> STATE = new Tag<>();
+
+    /// The messages of one request.
+    private static final class Batch {
+        final List<Runnable> sends = new ArrayList<>(1);
+        boolean isSettled;
+    }
+
+    private final ArrayDeque<Batch> batches = new ArrayDeque<>();
+
+    /// That of the run which takes effect now; null if it has published nothing.
+    private @Nullable Batch open;
+
+    /// Takes a message of the run that takes effect now.
+    public static void add(Connection connection, Runnable send) {
+        Outbox its = connection.state(STATE, Outbox::new);
+        if (its.open == null) its.open = new Batch();
+        its.open.sends.add(send);
+    }
+
+    /// Sends the messages of a run that has taken effect, once that is confirmed.
+    ///
+    /// @return true if they wait
+    static boolean post(ShardContext shard, Request request, long seen, long done) {
+        Connection connection = request.connection();
+        Outbox its = connection.find(STATE);
+        if (its == null || its.open == null) return false;
+        Batch batch = its.open;
+        its.open = null;
+        its.batches.add(batch);
+        if (request.target().number() < 0
+                || !request.readsNewest()
+                || shard.partitions().map().isEmpty()) {
+            its.settle(batch);
+            return false;
+        }
+        PendingReply pause = PendingReply.pause();
+        shard.gate().answer(connection, pause);
+        request.target().partition().log().acknowledge(request.target().demand(), seen, done, acknowledged -> {
+            if (acknowledged == null) batch.sends.clear();
+            its.settle(batch);
+            pause.release();
+            shard.gate().deliver(connection);
+        });
+        return true;
+    }
+
+    private void settle(Batch batch) {
+        batch.isSettled = true;
+        while (!batches.isEmpty() && batches.getFirst().isSettled)
+            batches.remove().sends.forEach(Runnable::run);
+    }
+}
