@@ -569,6 +569,8 @@ public enum Rule {
     CONNECTION_KEEPS_ORDER(Part.ORDER, "a request overtakes a forwarded one of another partition"),
     /// A message waits for the earlier writes of its connection.
     MESSAGE_FOLLOWS_WRITES(Part.ORDER, "a message overtakes a forwarded write"),
+    /// The message of a script or a `MULTI` leaves only once that is confirmed.
+    MESSAGE_AWAITS_COMMIT(Part.ORDER, "a deposed leader publishes the message of a write that is lost"),
     /// A script never runs beside a request of its connection to another partition.
     SCRIPT_KEEPS_ORDER(Part.ORDER, "a script with an undeclared key is pipelined over partitions"),
     /// Requests share no transaction if a client waits for data in one of their keys.

@@ -164,6 +164,11 @@ public final class NodeServices {
         }
 
         @Override
+        public void use(Execution script, Command command, Execution call) {
+            shard().caches().use(script, command, call);
+        }
+
+        @Override
         public LongScript longScript() {
             return shard().longScript();
         }

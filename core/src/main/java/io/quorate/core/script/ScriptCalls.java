@@ -34,7 +34,7 @@ final class ScriptCalls implements Calls {
                     + " after an upgrade, run `quorate upgrade finish`)");
     private static final Reply READ_ONLY = Reply.error("ERR Write commands are not allowed from read-only scripts.");
 
-    /// Commands of one run that `MONITOR` shows: they are kept until the run has succeeded.
+    /// Commands of one run that `MONITOR` and eviction learn of: they are kept until the run has succeeded.
     private static final int SHOWN_MAX = 10_000;
 
     /// Most calls that are repeated for a missing row: about a millisecond. A script with more becomes a long one, or n
@@ -102,6 +102,7 @@ final class ScriptCalls implements Calls {
         try {
             Reply reply = run(command, part);
             database = part.database();
+            if (!(reply instanceof Reply.Error) && callCount <= SHOWN_MAX) node.use(outer, command, part);
             return reply instanceof Reply.Later later && later.isComplete() ? later.reply() : reply;
         } catch (Refusal refusal) {
             return refusal.reply();

@@ -28,6 +28,9 @@ public interface Surroundings {
     /// The script that runs for longer than a turn of the shard's thread, if there is one.
     LongScript longScript();
 
+    /// Counts a script's command as a use of its keys, for eviction, once the script's run takes effect.
+    default void use(Execution script, Command command, Execution call) {}
+
     /// True if somebody looks at the commands of scripts, which are then given to [#show].
     boolean isShown();
 

@@ -4,6 +4,7 @@ import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 
 import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.FeatureLevel;
@@ -17,6 +18,7 @@ import io.quorate.core.shard.partition.Partition;
 import io.quorate.core.shard.partition.PartitionContext;
 import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.request.Attachments.Tag;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Invocation;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ShardContext;
@@ -143,11 +145,22 @@ public final class Caches {
                 || request.connection().isNode()
                 || !request.connection().client().touchesKeys()) return;
         for (Invocation part : MultiState.partsOf(request)) {
-            Command command = part.command();
-            if (!command.usesKeys()) continue;
-            for (byte[] key : command.keysOf(part.arguments()))
-                use(Key.of(part.options().database(), key), command.is(Command.Flag.DENYOOM));
+            if (!part.command().runsScript())
+                use(part.command(), part.arguments(), part.options().database());
         }
+    }
+
+    /// Counts a script's command as a use of its keys, where the script runs: it need not have declared them.
+    public void use(Execution script, Command command, Execution call) {
+        if (budgets.isEmpty()) return;
+        script.effect(() -> {
+            if (((Connection) script.caller()).client().touchesKeys()) use(command, call.arguments(), call.database());
+        });
+    }
+
+    private void use(Command command, byte[][] arguments, int database) {
+        if (!command.usesKeys()) return;
+        for (byte[] key : command.keysOf(arguments)) use(Key.of(database, key), command.is(Command.Flag.DENYOOM));
     }
 
     private void use(Key key, boolean isWritten) {
@@ -176,7 +189,7 @@ public final class Caches {
             Budget budget = budgetOf(Key.bytesOfHead(put.key().bytes()));
             if (budget == null || !run.mayGrow() && !entered.contains(budget)) continue;
             boolean isBound = run.heedsQuotas() || entered.contains(budget);
-            if (isBound
+            if ((isBound || budget.table().capacity().evicts())
                     && Share.sizeOf(put.key(), Head.decode(put.value()))
                             > budget.table().capacity().bytesMax()) return refusal(budget, "is too small for this key");
             if (budget.equals(last)) continue;

@@ -14,6 +14,7 @@ import io.quorate.core.command.keyspace.Keyspace;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.order.Outbox;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Connection;
@@ -61,6 +62,12 @@ import org.jspecify.annotations.Nullable;
 
 /// A request over several partitions, through all its attempts. Its runs read the rows of the present attempt.
 final class SpanningRequest implements RowSource {
+    /// Most times that a [Build] starts again because its keys have changed. Their writers wait during each.
+    private static final int RESTARTS_MAX = 8;
+
+    private static final Reply RESTARTED = Reply.error("TRYAGAIN keys of this request kept expiring or moving while it"
+            + " built a large value: nothing was done (leave keys with a short TTL out of the request)");
+
     /// Silence of this node after which a hold ends. It doubles when one has: a large request keeps the node busy.
     private static final int PATIENCE_MILLIS = 700;
 
@@ -95,6 +102,8 @@ final class SpanningRequest implements RowSource {
 
     /// The value that is built in pieces, until it is installed; null if there is none.
     private @Nullable Build build;
+
+    private int restartCount;
 
     /// The values of that build and of the earlier ones; null once a `MULTI` or a script has to build them whole.
     private @Nullable Prebuilt prebuilt = new Prebuilt();
@@ -183,8 +192,10 @@ final class SpanningRequest implements RowSource {
         if (isStale) {
             isStale = false;
             patienceMillis = Math.min(2 * patienceMillis, PATIENCE_MILLIS_MAX);
+            boolean isHopeless = build != null && ++restartCount > RESTARTS_MAX;
             dropBuild();
             release();
+            if (isHopeless) return new Verdict.Refuse(RESTARTED);
         }
         if (attempt != null) return CONTINUE;
         return await(() -> {
@@ -603,7 +614,10 @@ final class SpanningRequest implements RowSource {
             next = () -> {
                 // Messages and events of a committed run are due, whatever becomes of the reply.
                 boolean isUnanswered = request.connection().isClosed() || attempt == null;
-                if (now.isCommitted() && isUnanswered) execution.takeEffect();
+                if (now.isCommitted() && isUnanswered) {
+                    execution.takeEffect();
+                    Outbox.send(request.connection());
+                }
                 shard.scheduler().wake(request, null);
             };
             Runnable commit = () -> now.commit(shares, its.terms().demand(), () -> {

@@ -6,6 +6,7 @@ import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.shard.request.WaitReason;
 import io.quorate.core.table.Table;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -33,6 +34,12 @@ final class Candidates {
 
     /// Queued requests from which salted keys take part. A transaction holds all their parts, so other writers wait.
     private static final int SALTED_QUEUE_MIN = 128;
+
+    /// Beside so many waiting connections of a shard, the processor bounds the rate, and round trips do not. Writes
+    /// to single partitions are then cheaper one by one, unless there are enough to share each partition's records.
+    private static final int CROWD = 6;
+
+    private static final int CROWDED_REQUESTS_MIN = 128;
 
     /// The groups of Redis's commands on keys.
     private static final List<String> GROUPS =
@@ -89,8 +96,14 @@ final class Candidates {
     @Nullable
     Target termsIfItPays() {
         if (terms == null || members.size() < 2) return null;
+        if (terms.mayWrite() && tripCount <= members.size() && members.size() < CROWDED_REQUESTS_MIN && isCrowded())
+            return null;
         int own = (terms.mayWrite() ? WRITE_TRIPS : READ_TRIPS) + members.size() / REQUESTS_A_TRIP;
         return tripCount >= own ? terms : null;
+    }
+
+    private boolean isCrowded() {
+        return shard.scheduler().count(WaitReason.ORDER) + shard.scheduler().count(WaitReason.TRANSACTION) >= CROWD;
     }
 
     private @Nullable Request next() {

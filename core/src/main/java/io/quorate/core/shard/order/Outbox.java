@@ -1,10 +1,12 @@
 package io.quorate.core.shard.order;
 
+import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.PendingReply;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.table.Demand;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,24 +44,42 @@ public final class Outbox {
         Connection connection = request.connection();
         Outbox its = connection.find(STATE);
         if (its == null || its.open == null) return false;
-        Batch batch = its.open;
-        its.open = null;
-        its.batches.add(batch);
+        Batch batch = its.close(its.open);
         if (request.target().number() < 0
                 || !request.readsNewest()
-                || shard.partitions().map().isEmpty()) {
+                || shard.partitions().map().isEmpty()
+                || !shard.rules().hold(Rule.MESSAGE_AWAITS_COMMIT)) {
             its.settle(batch);
             return false;
         }
+        // A reply waits for the confirmation of the reign if its request may write, whatever the level of reads.
+        Demand asked = request.target().demand();
+        var demand = new Demand(
+                asked.ack(),
+                asked.isSynced(),
+                asked.isLinearizable() || request.target().mayWrite(),
+                asked.mayLease());
         PendingReply pause = PendingReply.pause();
         shard.gate().answer(connection, pause);
-        request.target().partition().log().acknowledge(request.target().demand(), seen, done, acknowledged -> {
+        request.target().partition().log().acknowledge(demand, seen, done, acknowledged -> {
             if (acknowledged == null) batch.sends.clear();
             its.settle(batch);
             pause.release();
             shard.gate().deliver(connection);
         });
         return true;
+    }
+
+    /// Sends the messages of a committed run that has taken effect without a reply.
+    public static void send(Connection connection) {
+        Outbox its = connection.find(STATE);
+        if (its != null && its.open != null) its.settle(its.close(its.open));
+    }
+
+    private Batch close(Batch batch) {
+        open = null;
+        batches.add(batch);
+        return batch;
     }
 
     private void settle(Batch batch) {

@@ -13,6 +13,7 @@ import io.quorate.sim.cluster.transactions.CommitFaults;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.SeedResult;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
@@ -35,9 +36,9 @@ public final class ProgramSimulation {
     /// The rules that this simulation tests.
     public static final List<Rule> RULES = Rule.of(Rule.Part.ORDER);
 
-    /// Rules that only a story tests, each with its name. A transcript does not show since when a client has waited.
-    public static final Map<Rule, String> UNIT_TESTED = Collections.singletonMap(
-            Rule.SHARING_SPARES_WAITERS, "OrderStoryTest.aWaiterGetsTheElementBeforeALaterPopOfThePipeline");
+    /// Rules that only a story tests, each with its name. A transcript does not show since when a client has waited,
+    /// and few seeds depose a leader while it publishes.
+    public static final Map<Rule, String> UNIT_TESTED = unitTested();
 
     private static final long STORM_NANOS_MIN = 20_000_000_000L;
 
@@ -78,5 +79,12 @@ public final class ProgramSimulation {
                 .with(new ProgramWorkload(run, ordering))
                 .with(() -> run.runUntil(HEAD_START_NANOS));
         return chance.oneIn(3) ? cluster.with(new CommitFaults(run)) : cluster;
+    }
+
+    private static Map<Rule, String> unitTested() {
+        Map<Rule, String> stories = new EnumMap<>(Rule.class);
+        stories.put(Rule.SHARING_SPARES_WAITERS, "OrderStoryTest.aWaiterGetsTheElementBeforeALaterPopOfThePipeline");
+        stories.put(Rule.MESSAGE_AWAITS_COMMIT, "OrderStoryTest.aLostTransactionPublishesNothing");
+        return Collections.unmodifiableMap(stories);
     }
 }

@@ -86,6 +86,19 @@ class CapacityStoryTest {
     }
 
     @Test
+    void aScriptKeepsItsUndeclaredKeysWarmAndBringsNoKeyAboveTheBound() {
+        create("evict=lru");
+        fill("t:hot", 10, "");
+        for (int round = 0; round < 5; round++) {
+            each("t:hot", 10, key -> "EVAL GET~A1 0 " + key);
+            fill("t:" + round + "-", 200, "");
+        }
+        assertThat(client.ask("EVAL DEL~K1\nSET~K1~A1 1 t:large " + "v".repeat(KEYS_MAX * KEY_BYTES)))
+                .contains("OOM");
+        assertThat(count("t:hot", 10)).isEqualTo(10);
+    }
+
+    @Test
     void warmerKeysGoIfTheColdestAreWatched() {
         create("evict=lru");
         fill("t:{watched}", 100, "");

@@ -3,8 +3,11 @@ package io.quorate.sim.cluster.all;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.core.command.Reply;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.node.metadata.NodeConfig;
+import io.quorate.core.publish.Kind;
+import io.quorate.core.publish.Subscriber;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.PipelineOrder;
@@ -14,6 +17,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
@@ -100,6 +104,65 @@ class OrderStoryTest {
                 }
             }
         });
+    }
+
+    /// The messages that reach a client's shard from now on.
+    private static List<Reply> subscribe(StoryClient client) {
+        List<Reply> messages = new ArrayList<>();
+        client.shard
+                .services()
+                .exchange()
+                .subscriptions()
+                .subscribe(new Subscriber(messages::add), Kind.CHANNEL, new byte[] {'c'});
+        return messages;
+    }
+
+    @Test
+    void aLostTransactionPublishesNothing() {
+        needs(Rule.MESSAGE_AWAITS_COMMIT, rules -> {
+            Story story = story(rules, PipelineOrder.CONNECTION);
+            List<Reply> messages = subscribe(StoryClient.atEachShard(story).getFirst());
+            story.run.fleet().cutOff(story.node(1).id(), true, true);
+            for (String script : each(KEYS, i -> "EVAL INCR~K1\nPUBLISH~c~m 1 k" + i))
+                StoryClient.atEachShard(story).getFirst().send(script);
+            story.pass(8);
+            assertThat(numbers(StoryClient.atEachShard(story).getLast().ask(MGET)))
+                    .containsOnly(0);
+            assertThat(messages).isEmpty();
+        });
+    }
+
+    @Test
+    void theMessageOfAScriptOutlivesItsClient() {
+        Story story = story(Rules.ALL, PipelineOrder.CONNECTION);
+        List<Reply> messages = subscribe(StoryClient.atEachShard(story).getFirst());
+        for (StoryClient client : StoryClient.atEachShard(story)) {
+            client.send("EVAL INCR~K1\nPUBLISH~c~m 1 k");
+            story.run.runUntil(story.run.nowNanos() + 10 * LOOK_NANOS);
+            client.connection.close();
+        }
+        story.pass(1);
+        assertThat(messages)
+                .isNotEmpty()
+                .hasSize(numbers(StoryClient.atEachShard(story).getLast().ask("GET k"))
+                        .getFirst());
+    }
+
+    @Test
+    void theMessageOfATransactionOverPartitionsOutlivesItsClient() {
+        Story story = story(Rules.ALL, PipelineOrder.CONNECTION);
+        List<StoryClient> clients = StoryClient.atEachShard(story);
+        List<Reply> messages = subscribe(clients.getLast());
+        BooleanSupplier hasIntents = () -> clients.stream()
+                .anyMatch(each -> each.shard.shard().transactions().waits().intentCount() > 0);
+        List.of("MULTI", "MSET a 1 b 1 c 1", "PUBLISH c m", "EXEC").forEach(clients.getFirst()::send);
+        assertThat(story.run.await(hasIntents, Story.SECOND, LOOK_NANOS)).isTrue();
+        assertThat(story.run.await(() -> !hasIntents.getAsBoolean(), Story.SECOND, LOOK_NANOS))
+                .isTrue();
+        assertThat(messages).isEmpty();
+        clients.getFirst().connection.close();
+        story.pass(1);
+        assertThat(messages).hasSize(1);
     }
 
     @Test
