@@ -96,14 +96,15 @@ final class Candidates {
     @Nullable
     Target termsIfItPays() {
         if (terms == null || members.size() < 2) return null;
-        if (terms.mayWrite() && tripCount <= members.size() && members.size() < CROWDED_REQUESTS_MIN && isCrowded())
-            return null;
+        if (terms.mayWrite() && tripCount <= members.size() && isCrowded(shard, members.size())) return null;
         int own = (terms.mayWrite() ? WRITE_TRIPS : READ_TRIPS) + members.size() / REQUESTS_A_TRIP;
         return tripCount >= own ? terms : null;
     }
 
-    private boolean isCrowded() {
-        return shard.scheduler().count(WaitReason.ORDER) + shard.scheduler().count(WaitReason.TRANSACTION) >= CROWD;
+    /// True if so many writes to single partitions are cheaper one by one now.
+    static boolean isCrowded(ShardContext shard, int requestCount) {
+        return requestCount < CROWDED_REQUESTS_MIN
+                && shard.scheduler().count(WaitReason.ORDER) + shard.scheduler().count(WaitReason.TRANSACTION) >= CROWD;
     }
 
     private @Nullable Request next() {

@@ -92,6 +92,8 @@ public final class SharedTransactions {
         if (!connection.isBehind() || !mayBegin(first)) return first;
         Pace pace = connection.state(STATE, Pace::new);
         if (connection.dequeuedCount() < pace.singlyUntil) return first;
+        boolean isSingleWrite = first.target().number() >= 0 && first.target().mayWrite();
+        if (isSingleWrite && Candidates.isCrowded(shard, connection.incoming().size() + 1)) return first;
         var candidates = new Candidates(shard, stages, first, pace.countMax);
         Target terms = candidates.termsIfItPays();
         if (terms == null) {
