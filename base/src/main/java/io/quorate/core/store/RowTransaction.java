@@ -1,12 +1,12 @@
 package io.quorate.core.store;
 
-import java.util.function.Consumer;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -454,9 +454,10 @@ abstract sealed class RowTransaction permits Transaction {
     public final void forEachChange(RowKey buried, Consumer<WriteSet.Change.OfRow> each) {
         if (writes == null) return;
         writes.range(Key.elementsOf(buried, false), Key.elementsOf(buried, true))
-                .forEachRemaining(row -> each.accept(OrderedStore.isAbsent(row.value())
-                        ? new WriteSet.Change.Delete(row.key)
-                        : new WriteSet.Change.Put(row.key, row.value())));
+                .forEachRemaining(row -> each.accept(
+                        OrderedStore.isAbsent(row.value())
+                                ? new WriteSet.Change.Delete(row.key)
+                                : new WriteSet.Change.Put(row.key, row.value())));
     }
 
     /// True if this transaction has set or deleted a row.

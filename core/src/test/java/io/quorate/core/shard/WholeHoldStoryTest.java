@@ -269,7 +269,9 @@ class WholeHoldStoryTest {
 
             ClusterNode.Session session = begin(1, lines.toArray(String[]::new));
             pass(lines.size());
-            assertThat(words(session.lastHeard())).filteredOn(word -> word.startsWith("k")).isEqualTo(pages);
+            assertThat(words(session.lastHeard()))
+                    .filteredOn(word -> word.startsWith("k"))
+                    .isEqualTo(pages);
         }
     }
 }

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /// Deletes the coldest keys of tables that are over their budgets, in rounds over the partitions of a shard.
 ///
@@ -120,6 +121,8 @@ record Evictor(
         if (!takesWrites(share) || !share.equals(budget.shares.get(partition.number()))) return false;
         List<Page> pages = read(scans, transaction);
         boolean isSearch = scans.getFirst().filter().isBulk();
+        if (isSearch && budget.excess() <= 0) return false; // the page stays for the next round
+        Optional<RowKey> next = isSearch ? after(scans.getFirst(), pages.getFirst(), transaction) : Optional.empty();
         List<Victim> victims = new ArrayList<>();
         for (int i = 0; i < pages.size(); i++) {
             // A request may have named a key that never existed.
@@ -153,10 +156,19 @@ record Evictor(
         if (!evicted.isEmpty() && !append(budget.table(), partition, transaction.writeSet(), evicted)) return false;
         budget.evicted(freed);
         if (!isSearch) return !evicted.isEmpty();
-        Optional<RowKey> next = Meter.after(scans.getFirst(), pages.getFirst());
         share.hand = next.orElse(Key.headsFrom(0, 0));
         if (next.isEmpty()) share.endLap();
-        return next.isPresent();
+        return next.isPresent() || !evicted.isEmpty();
+    }
+
+    /// The row at which a search goes on; empty at the end of its lap. Empty databases cost no read.
+    private static Optional<RowKey> after(Scan scan, Page page, Transaction transaction) {
+        if (page.next().isPresent()) return page.next();
+        DatabaseCounts counts = transaction.counts().others();
+        return IntStream.range(scan.from().database() + 1, RowKey.DATABASES_MAX)
+                .filter(database -> counts.keyCount(database) > 0)
+                .mapToObj(database -> Key.headsFrom(database, 0))
+                .findFirst();
     }
 
     private static List<Page> read(List<Scan> scans, Transaction transaction) {

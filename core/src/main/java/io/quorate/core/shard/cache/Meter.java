@@ -139,7 +139,7 @@ final class Meter {
     }
 
     /// The start of the scan after one of [#scanFrom]; empty behind the last database.
-    static Optional<RowKey> after(Scan scan, Page page) {
+    private static Optional<RowKey> after(Scan scan, Page page) {
         int database = scan.from().database() + 1;
         return page.next()
                 .or(() -> database < RowKey.DATABASES_MAX ? Optional.of(Key.headsFrom(database, 0)) : Optional.empty());

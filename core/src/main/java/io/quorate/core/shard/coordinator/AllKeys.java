@@ -1,20 +1,19 @@
 package io.quorate.core.shard.coordinator;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Comparator;
-import java.util.Collections;
-import io.quorate.core.store.RowKey;
-import io.quorate.core.command.keyspace.HeadFilter;
 import io.quorate.core.command.Layout;
+import io.quorate.core.command.keyspace.HeadFilter;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowGate;
+import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
 import io.quorate.core.store.SpanRow;
 import io.quorate.core.txn.Needs;
 import io.quorate.core.txn.Whole;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// The keys of the cluster for an attempt that holds all partitions with leaders: their numbers, and listings of them.
 final class AllKeys {
@@ -149,7 +149,10 @@ final class AllKeys {
             return;
         }
         int ahead = continues ? Math.clamp(2L * lastPage.rows().size(), count, AHEAD_MAX) : count;
-        var wider = new Scan(scan.from(), scan.to(), Math.max(scan.rowCountMax(), ahead),
+        var wider = new Scan(
+                scan.from(),
+                scan.to(),
+                Math.max(scan.rowCountMax(), ahead),
                 new HeadFilter(filter.glob(), filter.type(), Math.max(filter.keptCountMax(), ahead)));
         int database = scan.from().database();
         goOn(new Listing(wider, areas, partition -> keyCount(partition, database)), rounds, page -> {
@@ -164,18 +167,21 @@ final class AllKeys {
     private boolean continuesLast(Scan scan) {
         return last != null
                 && last.filter().equals(scan.filter())
- && last.to().equals(scan.to())
+                && last.to().equals(scan.to())
                 && last.from().compareTo(scan.from()) <= 0
                 && scan.from().compareTo(lastPage.next().orElse(scan.to())) <= 0;
     }
 
     private static Page partOf(Page page, RowKey from, int count) {
         List<Page.Row> rows = page.rows();
-        int found = Collections.binarySearch(rows, new Page.Row(from, new byte[0], 0), Comparator.comparing(Page.Row::key));
+        int found =
+                Collections.binarySearch(rows, new Page.Row(from, new byte[0], 0), Comparator.comparing(Page.Row::key));
         int first = found < 0 ? -found - 1 : found;
         return rows.size() - first <= count
                 ? new Page(rows.subList(first, rows.size()), page.next())
-                : new Page(rows.subList(first, first + count), Optional.of(rows.get(first + count).key()));
+                : new Page(
+                        rows.subList(first, first + count),
+                        Optional.of(rows.get(first + count).key()));
     }
 
     private long keyCount(int partition, int database) {

@@ -1,27 +1,27 @@
 package io.quorate.core.shard.coordinator;
 
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.ArrayList;
-import io.quorate.core.store.Transaction;
-import io.quorate.core.store.RowForm;
 import io.quorate.core.collection.Making;
-import io.quorate.core.command.Prebuilt;
 import io.quorate.core.command.Continuation;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.Prebuilt;
 import io.quorate.core.store.DatabaseCounts;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.RowForm;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.txn.Generations;
 import io.quorate.core.txn.Needs;
 import io.quorate.core.txn.Share;
 import io.quorate.core.txn.TxnMessage;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A value that is too large for one transaction, and is built in pieces in the partition of its key. A reply from
@@ -53,7 +53,13 @@ final class Build {
 
     /// @param attempt holds the rows
     /// @param token a random number
-    Build(Attempt attempt, RemoteRows rows, Collection<RowKey> held, Key destination, long token, @Nullable Build former) {
+    Build(
+            Attempt attempt,
+            RemoteRows rows,
+            Collection<RowKey> held,
+            Key destination,
+            long token,
+            @Nullable Build former) {
         this.attempt = attempt;
         this.rows = rows;
         this.former = former;
@@ -114,7 +120,8 @@ final class Build {
         Making.Progress progress;
         try {
             progress = left.next(run, order.pieceCountMax());
-            run.forEachChange(order.key().buried(standIn), change -> changes.add(Generations.map(change, _ -> generation)));
+            run.forEachChange(
+                    order.key().buried(standIn), change -> changes.add(Generations.map(change, _ -> generation)));
         } finally {
             var _ = undo.getAsBoolean();
         }
@@ -152,7 +159,8 @@ final class Build {
                         .toList(),
                 writes.bytes(),
                 (header, grant) -> new TxnMessage.Piece(header, grant, share),
-                (_, _) -> {}, then);
+                (_, _) -> {},
+                then);
     }
 
     private boolean isOfNewValue(WriteSet.Change change) {

@@ -438,7 +438,9 @@ final class RemoteRows implements Span {
     }
 
     static List<RowForm> formsOf(Transaction transaction) {
-        return transaction.hasForms() ? Arrays.stream(RowForm.values()).filter(transaction::has).toList() : List.of();
+        return transaction.hasForms()
+                ? Arrays.stream(RowForm.values()).filter(transaction::has).toList()
+                : List.of();
     }
 
     /// Begins the writes of each partition that has keys in the flushed databases with the deletion of these.

@@ -1,8 +1,7 @@
 package io.quorate.core.shard.participant;
 
-import io.quorate.core.rule.Rule;
-import io.quorate.core.txn.Share;
 import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.shard.partition.Partition;
 import io.quorate.core.shard.partition.Partitions;
@@ -16,6 +15,7 @@ import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.Ack;
 import io.quorate.core.txn.Needs;
+import io.quorate.core.txn.Share;
 import io.quorate.core.txn.TxnMessage;
 import io.quorate.core.txn.TxnMessage.Why;
 import java.util.ArrayList;

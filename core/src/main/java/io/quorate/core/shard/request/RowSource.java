@@ -1,7 +1,7 @@
 package io.quorate.core.shard.request;
 
-import io.quorate.core.command.Prebuilt;
 import io.quorate.core.command.Continuation;
+import io.quorate.core.command.Prebuilt;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.Transaction;
