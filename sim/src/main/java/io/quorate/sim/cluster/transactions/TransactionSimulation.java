@@ -1,7 +1,9 @@
 package io.quorate.sim.cluster.transactions;
 
+import io.quorate.core.control.Rearrangement;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.table.PipelineOrder;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.node.Convergence;
 import io.quorate.sim.cluster.node.NodeCluster;
@@ -72,11 +74,24 @@ public final class TransactionSimulation {
                         run -> new NodeCluster(run, run.faults().in(rules))
                                 .with(new AppendWorkload(run))
                                 .with(() -> run.runUntil(HEAD_START_NANOS))
+                                .with(() -> {
+                                    if (Math.floorMod(seed, 5) == 4) orderByKey(run);
+                                })
                                 .with(new Waiters(run))
                                 .with(new Convergence(run))
                                 .with(new BankWorkload(run, true))
                                 .with(new MoveWorkload(run))
                                 .with(new CommitFaults(run)))
                 .run(STORM_NANOS_MIN, 0);
+    }
+
+    /// Asks for the order of upgraded clusters, under which only T12 keeps a transaction in its place.
+    private static void orderByKey(ClusterRun<NodeProcess> run) {
+        var wish = new Rearrangement.OrderPipelines(PipelineOrder.KEY);
+        run.fleet()
+                .processes()
+                .filter(NodeProcess::admitsClients)
+                .forEach(process ->
+                        process.life().after(0, () -> process.node().members().ask(wish, _ -> {})));
     }
 }
