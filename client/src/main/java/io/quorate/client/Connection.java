@@ -86,9 +86,9 @@ final class Connection {
     }
 
     /// Lets requests to different keys overtake each other: those of different threads have no order, and a bulk write
-    /// promises none. The reply does not matter, because a server that refuses is only slower.
-    void orderByKey() {
-        var unused = dispatch(List.of(Request.of("CLIENT", "CAPA", "key-order")));
+    /// promises none. This ends the greeting. An error does not matter, because a server that refuses is only slower.
+    void orderByKey(Duration patience) {
+        await(dispatch(List.of(Request.of("CLIENT", "CAPA", "key-order"))).get(0), patience);
     }
 
     /// From now on the session gets this connection's token before a caller gets a reply.

@@ -134,9 +134,9 @@ final class Connector implements AutoCloseable {
             var opened = hosts.at(chosen, built, () -> lettuce.connect(ByteArrayCodec.INSTANCE, built));
             failures.remove(address);
             var connection = new Connection(address, hasOthers, () -> hosts.failed(chosen), opened, settings.timeout());
-            connection.orderByKey();
             connections.add(connection);
             var unused = connection.closed().thenRun(() -> connections.remove(connection));
+            connection.orderByKey(built.getTimeout());
             return connection;
         } catch (RedisException failed) {
             Throwable cause = Connection.rootOf(failed);

@@ -31,6 +31,7 @@ class LeaderlessTableTest {
         assertThat(Arrays.stream(Operation.values()).filter(operation -> LeaderlessTable.of(operation) == null))
                 .containsExactly(
                         Operation.WRITE,
+                        Operation.WRITE_ANYWHERE,
                         Operation.BUFFERED_WRITE,
                         Operation.BUFFERED_WRITE_FROM_JAVA,
                         Operation.READ,

@@ -12,6 +12,7 @@ enum Reason {
     ORDER("needs one order of all writes, which only a leader gives"),
     SEVERAL("changes or compares several keys in one step, which only a leader can do"),
     SCRIPT("runs several commands in one step, which only a leader can do"),
+    USES("needs the times at which keys were used, which only tables with leaders keep"),
     SALT("is for counters with a leader (with conflict=crdt, INCRBY is spread anyway)"),
     TRANSACTION("is about a transaction, which is one step of a leader");
 
@@ -32,6 +33,7 @@ enum Reason {
         put(all, NEWEST, "hgetex", "hsetex", "hgetdel", "delex", "delifeq", "digest");
         put(all, ORDER, "xackdel", "xdelex");
         put(all, SEVERAL, "msetex");
+        put(all, USES, "object|idletime");
         put(all, PART, "append", "setrange", "setbit", "bitfield");
         put(all, ORDER, "lindex", "linsert", "llen", "lpop", "lpos", "lpush", "lpushx", "lrange", "lrem", "lset");
         put(all, ORDER, "ltrim", "rpop", "rpush", "rpushx", "lmove", "lmpop", "rpoplpush");

@@ -5,7 +5,7 @@
 ///
 /// Holds: uses that are forgotten, or known only to a silent node, make an idle time shorter and never longer.
 ///
-/// May use `identity`, `rpc`, `shard.env`, `shard.request`, `store`, `wire`.
+/// May use `command`, `identity`, `rpc`, `shard.env`, `shard.request`, `store`, `wire`.
 @NullMarked
 package io.quorate.core.shard.idle;
 
