@@ -86,7 +86,7 @@ final class Connection {
     }
 
     /// Lets requests to different keys overtake each other: those of different threads have no order, and a bulk write
-    /// promises none. This ends the greeting. An error does not matter, because a server that refuses is only slower.
+    /// promises none. This ends the greeting. A server that refuses is only slower.
     void orderByKey(Duration patience) {
         await(dispatch(List.of(Request.of("CLIENT", "CAPA", "key-order"))).get(0), patience);
     }
