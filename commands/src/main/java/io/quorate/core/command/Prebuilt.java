@@ -1,10 +1,6 @@
 package io.quorate.core.command;
 
 import io.quorate.core.collection.Making;
-/// The large values that were built in pieces for a `MULTI` or a script over several partitions.
-///
-/// A run that needs such a value leaves an [Order], and is dropped. The coordinator builds the value from the state of
-/// that run. The next run takes the value, if it reaches the same command with the same inputs.
 import io.quorate.core.rule.Rule;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
@@ -19,6 +15,10 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
+/// The large values that were built in pieces for a `MULTI` or a script over several partitions.
+///
+/// A run that needs such a value leaves an [Order], and is dropped. The coordinator builds the value from the state of
+/// that run. The next run takes the value, if it reaches the same command with the same inputs.
 public final class Prebuilt {
     /// Most values of one request. Each costs another run.
     private static final int COUNT_MAX = 64;
