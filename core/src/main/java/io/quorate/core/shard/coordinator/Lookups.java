@@ -39,7 +39,7 @@ final class Lookups {
     /// The generations in which a scan has failed.
     private final Set<Long> sparse = new LinkedHashSet<>();
 
-    /// What to fetch for a run that has missed rows. The run may miss some of them again.
+    /// The reads for a run that has missed rows. The run may miss some of them again.
     NotResidentException plan(NotResidentException missing, boolean isPiece) {
         int countMin = isPiece ? IN_PIECE_MIN : IN_WHOLE_MIN;
         if (missing.rows().size() < countMin) return missing;

@@ -27,7 +27,7 @@ public final class Outbox {
 
     private final ArrayDeque<Batch> batches = new ArrayDeque<>();
 
-    /// That of the run which takes effect now; null if it has published nothing.
+    /// The batch of the run that takes effect now; null if it has published nothing.
     private @Nullable Batch open;
 
     /// Takes a message of the run that takes effect now.
