@@ -67,8 +67,9 @@ final class StartCommand implements Callable<Integer> {
     @Option(
             names = "--partition",
             paramLabel = "hash|one",
-            description = "When the nodes form a cluster: one puts all keys into one partition, so that no request"
-                    + " crosses partitions, with one node's speed for writes (default: hash).")
+            description =
+                    "When the nodes form a cluster: hash begins with 64 partitions, and one keeps a single partition"
+                            + " for ever (default: one partition, which splits when that pays).")
     private @Nullable String partition;
 
     @Option(

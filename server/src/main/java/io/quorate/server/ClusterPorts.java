@@ -4,12 +4,12 @@ import io.netty.channel.EventLoop;
 import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.core.control.Description;
 import io.quorate.core.control.Introduction;
+import io.quorate.core.control.LayoutPolicy;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.Seed;
 import io.quorate.core.control.Standing;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
-import io.quorate.core.partition.Partitioning;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableName;
@@ -77,7 +77,7 @@ final class ClusterPorts {
     private final Division division;
 
     /// The partitions with which its tables by hash begin then.
-    private final Partitioning initial;
+    private final LayoutPolicy initial;
 
     /// The backup with which a new cluster begins; empty for none.
     private final String restore;
@@ -96,7 +96,7 @@ final class ClusterPorts {
             Standing standing,
             PeerBridge network,
             Division division,
-            Partitioning initial,
+            LayoutPolicy initial,
             String restore,
             Optional<PeerFaults> faults,
             Seeds seeds,
@@ -171,7 +171,7 @@ final class ClusterPorts {
                     standing,
                     network,
                     configuration.get(Keys.PARTITION),
-                    new Partitioning(Math.toIntExact(configuration.get(Keys.INITIAL_PARTITIONS))),
+                    policyOf(configuration),
                     restoreOf(configuration),
                     faults,
                     new Seeds(network, addresses, configuration.count(Keys.EXPECT), storage.formerPeers()),
@@ -461,5 +461,12 @@ final class ClusterPorts {
         if (looks != null) looks.cancel(false);
         network.close();
         NodeLog.info("cluster.left");
+    }
+
+    private static LayoutPolicy policyOf(Configuration configuration) {
+        int count = configuration.count(Keys.INITIAL_PARTITIONS);
+        boolean isSpread =
+                count > 0 || configuration.has(Keys.PARTITION) && configuration.get(Keys.PARTITION) == Division.HASH;
+        return (isSpread ? LayoutPolicy.spreadOver(count) : LayoutPolicy.USUAL).with(configuration.get(Keys.GATHER));
     }
 }

@@ -152,6 +152,7 @@ final class ClusterStart {
                 .follow(
                         () -> hosts.configuration().get(Keys.MOVE_RATE),
                         hosts.node.watch().reserve()::spareBytes);
+        node.runtime().loads().followWork(new ThreadWork());
         return node;
     }
 }

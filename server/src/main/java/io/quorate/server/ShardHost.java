@@ -30,9 +30,9 @@ import io.quorate.core.time.LatencyBuckets;
 import io.quorate.core.tracking.Tracker;
 import io.quorate.server.admin.Figures;
 import io.quorate.server.backup.Schedule;
+import io.quorate.server.command.ClusterSetting;
 import io.quorate.server.command.Denials;
 import io.quorate.server.command.Facts;
-import io.quorate.server.command.GivenOrder;
 import io.quorate.server.command.Host;
 import io.quorate.server.command.MaxMemory;
 import io.quorate.server.command.Membership;
@@ -326,7 +326,7 @@ final class ShardHost implements Figures {
             interpreter.begin(); // not before: it would take time from the start
             cacheBlocks.begin();
             if (isFirst()) new MaxMemory(this).configure();
-            if (isFirst()) new GivenOrder(this).configure();
+            if (isFirst()) ClusterSetting.ALL.forEach(setting -> setting.configure(this));
             loop.scheduleWithFixedDelay(NodeLog.loggingBugs(this::look), 0, 1, TimeUnit.SECONDS);
         }));
         all.threads.open(number);

@@ -32,13 +32,10 @@ public final class HashSlot {
     public static int of(byte[] key, int start, int end) {
         int from = start;
         int to = end;
-        int open = mayHaveTag(key, start, end) ? indexOf(key, (byte) '{', start, end) : -1;
-        if (open >= 0) {
-            int close = indexOf(key, (byte) '}', open + 1, end);
-            if (close > open + 1) {
-                from = open + 1;
-                to = close;
-            }
+        int tag = tagStart(key, start, end);
+        if (tag >= 0) {
+            from = tag;
+            to = tagEnd(key, tag, end);
         }
         int crc = 0;
         int i = from;
@@ -51,6 +48,16 @@ public final class HashSlot {
         }
         for (; i < to; i++) crc = crc << 8 ^ CRC16[(crc >>> 8 ^ key[i]) & 0xff];
         return crc & (COUNT - 1);
+    }
+
+    /// The index of the first byte of a key's hash tag; -1 if it has none.
+    static int tagStart(byte[] key, int start, int end) {
+        int open = mayHaveTag(key, start, end) ? indexOf(key, (byte) '{', start, end) : -1;
+        return open >= 0 && tagEnd(key, open + 1, end) > open + 1 ? open + 1 : -1;
+    }
+
+    static int tagEnd(byte[] key, int tagStart, int end) {
+        return indexOf(key, (byte) '}', tagStart, end);
     }
 
     /// False if there is no `{`. Looks at eight bytes at a time, as Hacker's Delight (6-1) finds a zero byte.

@@ -468,6 +468,18 @@ public enum Rule {
     COPY_HAS_SPAN(Part.MOVE, "answer from a copy that is of another span"),
     /// After a move, a connection's next request waits until its earlier ones are answered (M8).
     CONNECTION_TURNS_IN_ORDER(Part.MOVE, "send to the target while requests to the source are under way"),
+    /// The keys of a salted table stay in their slots, whatever the prefixes (K1).
+    SALTED_KEYS_STAY(Part.GATHERING, "move salted keys with the gathered ones"),
+    /// The direct port forwards gathered keys (K2).
+    GATHERED_KEYS_ARE_FORWARDED(Part.GATHERING, "redirect a slot to the leader of the common partition"),
+    /// A token of a bulk read covers its slots in the common partition, too (K3).
+    TOKEN_COVERS_GATHERED_KEYS(Part.GATHERING, "read only the owners of a token's slots"),
+    /// Pages of the common partition come from its leader, since a token has no position of it (K3).
+    GATHERED_PAGE_ASKS_LEADER(Part.GATHERING, "read gathered keys from a copy that is behind the plan"),
+    /// The token of a snapshot has the prefixes of its moment (K3).
+    SNAPSHOT_KNOWS_GATHERED_KEYS(Part.GATHERING, "show the strays of a gathering in a snapshot"),
+    /// A table that relocates sends the keys that its new placement gathers to the common partition (K3).
+    TABLE_JOINS_GATHERED_KEYS(Part.GATHERING, "relocate all keys to the owners of their slots"),
     /// A forwarded waiter whose keys come to lie in several partitions joins the lines of its own node.
     WAITER_FOLLOWS_KEYS(Part.MOVE, "leave a waiter in no line once a move has divided its keys"),
     /// A pop over several partitions has a place in the line of each key, at the key's leader.
@@ -635,7 +647,10 @@ public enum Rule {
         FOLLOWER_READ,
 
         /// The order of a connection's requests.
-        ORDER
+        ORDER,
+
+        /// Keys that lie in the common partition of their placement.
+        GATHERING
     }
 
     private final Part part;

@@ -6,6 +6,7 @@ import io.quorate.core.time.HybridTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,9 @@ public final class Transaction extends RowTransaction {
     private int lastUse;
 
     private @Nullable KeyUses keyUses;
+
+    /// Null unless the run is sampled.
+    private @Nullable Consumer<Key> keyObserver;
 
     /// The writes that have deleted keys past their deadlines.
     private long expiryWriteCount;
@@ -358,7 +362,17 @@ public final class Transaction extends RowTransaction {
         isUsing = counts;
     }
 
+    /// Has an observer see each key that is looked up or written from now on.
+    public void observeKeys(Consumer<Key> observer) {
+        keyObserver = observer;
+    }
+
+    public @Nullable Consumer<Key> keyObserver() {
+        return keyObserver;
+    }
+
     private void use(Key key) {
+        if (keyObserver != null) keyObserver.accept(key);
         int hash = key.head().hashCode();
         if (!isUsing || hash == lastUse) return;
         if (lastUse != 0) keyUses();

@@ -23,19 +23,20 @@ public final class SpreadAdvice {
         List<String> lines = new ArrayList<>();
         if (table.quorum().isEmpty() && !table.placement().isWhole()) {
             if (setting.isCluster() || table.placement().isRanged())
-                lines.add("Partitions: " + division(table, view.parts().size()));
+                lines.add("Partitions: " + division(table, view.slotOwnerCount()));
         }
         if (setting.isCluster() && view.hot().all().sum() >= REQUESTS_MIN)
             lines.add("Measured, skew: " + skew(table, view));
         return lines;
     }
 
-    private static String division(Table table, int count) {
+    private static String division(Table table, long count) {
         if (table.placement().isRanged()) {
             return count
                     + " by range, so RANGE reads keys in order. If no client needs that, partition=hash spreads any load, and creates keys faster.";
         }
-        return count + " by hash, which spreads any keys evenly. "
+        return count
+                + (count == 1 ? " by hash. " : " by hash, which spreads any keys evenly. ")
                 + (table.spread().isSalted()
                         ? "Each key has " + table.spread().salt()
                                 + " parts: a write touches one, and a read of the whole key all."
@@ -71,9 +72,18 @@ public final class SpreadAdvice {
                                                 PlacementClass.BUCKETS_MAX)
                                         + " spreads them."
                                 : "It splits by itself under lasting load; TABLE SPLIT does so at once.";
-                    case HASH -> "Keys with one {hash tag} stay together: give them more tags, or none.";
+                    case HASH -> whyBusy(view, busiest);
                     case ONE -> "partition=hash spreads them over all nodes.";
                 };
+    }
+
+    private static String whyBusy(Distribution.View view, LoadReport.Led busiest) {
+        if (view.parts().stream()
+                .anyMatch(part -> part.isCommon() && part.figures().equals(Optional.of(busiest))))
+            return "It has the gathered keys.";
+        return view.slotOwnerCount() <= 2
+                ? "It splits by itself when that pays; TABLE SPLIT does so at once."
+                : "Keys with one {hash tag} stay together: give them more tags, or none.";
     }
 
     private static String remedy(Table table, LoadReport.Use use) {

@@ -112,7 +112,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     private synchronized void start(Place place) throws IOException {
         if (isClosed) throw new DevException("dev is stopping");
         List<String> all = place.options(plan.places(), plan.folder());
-        all.add("--partition=" + TableOptions.word(plan.division()));
+        plan.division().ifPresent(its -> all.add("--partition=" + TableOptions.word(its)));
         if (!plan.regionOf(place).isEmpty()) all.add("--region=" + plan.regionOf(place));
         tls.ifPresent(its -> all.addAll(its.options(place)));
         if (faults != null) all.add("--set=peer-faults=yes");

@@ -59,7 +59,8 @@ public final class DevCommand implements Callable<Integer> {
     @Option(
             names = "--partition",
             paramLabel = "hash|one",
-            description = "one: all keys lie in one partition, so that no request crosses partitions (default: hash).")
+            description =
+                    "hash: 64 partitions from the start; one: a single partition for ever (default: one partition, which splits when that pays).")
     private @Nullable String partition;
 
     @Option(

@@ -18,16 +18,17 @@ import java.util.stream.Stream;
 final class Plan {
     private static final String FILE = "dev.conf";
     private static final String PARTITION = "partition";
+    private static final String UNSET = "unset";
     private static final String REGIONS = "regions";
     private static final String DISTANCE = "distance-millis";
 
     private final Path folder;
     private final List<Place> places;
-    private final Division division;
+    private final Optional<Division> division;
 
     private final Spacing spacing;
 
-    private Plan(Path folder, List<Place> places, Division division, Spacing spacing) {
+    private Plan(Path folder, List<Place> places, Optional<Division> division, Spacing spacing) {
         this.spacing = spacing;
         this.folder = folder;
         this.places = places;
@@ -57,12 +58,12 @@ final class Plan {
                             ? ", and the cluster in " + folder + " needs it"
                             : ": set other ports with --port"));
         }
-        Division its = Files.exists(file) ? known(file, division) : division.orElse(Division.HASH);
+        Optional<Division> its = Files.exists(file) ? known(file, division) : division;
         PrivateFolder.close(folder);
         Files.writeString(
                 file,
                 "nodes = " + places.size() + "\nport = " + places.getFirst().port() + "\n" + PARTITION + " = "
-                        + TableOptions.word(its) + "\n"
+                        + its.map(TableOptions::word).orElse(UNSET) + "\n"
                         + (spacing.regions().isEmpty()
                                 ? ""
                                 : REGIONS + " = \"" + String.join(",", spacing.regions()) + "\"\n" + DISTANCE + " = "
@@ -88,17 +89,19 @@ final class Plan {
                         + (known.regions().isEmpty() ? "none" : String.join(",", known.regions())));
     }
 
-    private static Division known(Path file, Optional<Division> wanted) throws DevException {
-        Division known;
+    private static Optional<Division> known(Path file, Optional<Division> wanted) throws DevException {
+        Optional<Division> known;
         try {
             Config config = ConfigFactory.parseFile(file.toFile());
-            known = config.hasPath(PARTITION) ? TableOptions.division(config.getString(PARTITION)) : Division.HASH;
+            String word = config.hasPath(PARTITION) ? config.getString(PARTITION) : TableOptions.word(Division.HASH);
+            known = word.equals(UNSET) ? Optional.empty() : Optional.of(TableOptions.division(word));
         } catch (ConfigException | IllegalArgumentException damaged) {
             throw new DevException(file + " cannot be read: " + damaged.getMessage());
         }
-        if (wanted.orElse(known) == known) return known;
+        if (wanted.isEmpty() || wanted.equals(known)) return known;
         throw new DevException("--partition " + TableOptions.word(wanted.get()) + ": the cluster in " + file.getParent()
-                + " has " + TableOptions.word(known));
+                + known.map(its -> " has " + TableOptions.word(its))
+                        .orElse(" has begun whole: leave the option out, or name another folder"));
     }
 
     private static List<Place> known(Path file, OptionalInt nodes, OptionalInt base) throws DevException {
@@ -150,8 +153,8 @@ final class Plan {
         return spacing.regionOf(place, places.size());
     }
 
-    /// Division of the table `default`.
-    Division division() {
+    /// Division of the table `default`; empty if it begins whole.
+    Optional<Division> division() {
         return division;
     }
 }

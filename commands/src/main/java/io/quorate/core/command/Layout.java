@@ -45,6 +45,11 @@ public interface Layout {
     /// classes.
     List<Area> areas();
 
+    /// The partitions with the keys of one slot.
+    default List<Area> areasOf(int slot) {
+        return areas().stream().filter(area -> area.has(slot)).toList();
+    }
+
     /// The partitions in which the arrivals of a table's rows are read, whichever nodes lead them.
     ///
     /// @param table not `default`

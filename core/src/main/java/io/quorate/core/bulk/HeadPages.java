@@ -2,7 +2,10 @@ package io.quorate.core.bulk;
 
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reply;
+import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.KeySpan;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.OrderIndex;
@@ -14,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /// Reads a page of a partition with a leader, in one pass over its head rows.
 public final class HeadPages {
@@ -28,7 +32,8 @@ public final class HeadPages {
     public static Reply read(Execution execution, KnownTables tables, Pace pace, Dumper dumper) {
         PageRequest request = PageRequest.of(execution.arguments());
         if (request.isEnd()) return PageWriter.confirmed();
-        Rest rest = Rest.of(request, tables);
+        Rules rules = execution.transaction().rules();
+        Rest rest = Rest.of(request, tables, rules);
         var encoder = new HeadEncoder(new KeyMatcher(request, tables.tables()), request, pace.isThrottling());
         int keyCount = pace.keysOfPage(request.count());
         Transaction transaction = execution.transaction();
@@ -42,13 +47,20 @@ public final class HeadPages {
         var writer = new PageWriter(request, bytesOf(page));
         LongPredicate isPast = transaction::isPast;
         Optional<RowKey> next = page.next();
-        boolean isBounded = !keys.equals(KeySpan.ALL);
+        GatheredKeys.Side side =
+                rules.hold(Rule.SNAPSHOT_KNOWS_GATHERED_KEYS) ? request.token().side() : GatheredKeys.Side.ALL;
+        boolean isBounded = !keys.equals(KeySpan.ALL)
+                || !side.keys().isEmpty()
+                || rest.names().isPresent();
+        Predicate<byte[]> isWanted = key -> keys.contains(key)
+                && side.has(key)
+                && rest.names().map(names -> names.has(key)).orElse(true);
         for (Page.Row row : page.rows()) {
             if (writer.isFull()) {
                 next = Optional.of(row.key());
                 break;
             }
-            if (!isBounded || keys.contains(Key.bytesOfHead(row.key().bytes())))
+            if (!isBounded || isWanted.test(Key.bytesOfHead(row.key().bytes())))
                 HeadEncoder.copy(row, isPast, dumper, writer);
         }
         Optional<RowKey> cursor = isOrdered

@@ -5,6 +5,7 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Placement;
 import io.quorate.core.control.Placements;
+import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableName;
@@ -33,6 +34,18 @@ public record KnownTables(
         return placements
                 .flatMap(all -> all.spanOf(PartitionId.of(area.partition())))
                 .orElseGet(() -> KeySpan.ofSlots(area.firstSlot(), area.lastSlot() + 1));
+    }
+
+    /// True for a partition with gathered keys.
+    public boolean isCommon(int partition) {
+        return placements.filter(all -> all.isCommon(PartitionId.of(partition))).isPresent();
+    }
+
+    /// The keys of its slots that a partition has.
+    GatheredKeys.Side sideOf(int partition) {
+        return new GatheredKeys.Side(
+                placementOf(partition).map(its -> its.spans().gathered()).orElse(GatheredKeys.NONE),
+                isCommon(partition));
     }
 
     long spanVersion(int partition) {

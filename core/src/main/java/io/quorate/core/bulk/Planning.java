@@ -8,6 +8,8 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.partition.GatheredKeys;
+import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.table.Ack;
@@ -17,8 +19,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -230,20 +234,34 @@ public final class Planning implements Course {
                 Objects.requireNonNull(cut),
                 span,
                 known.spanVersion(area.partition()),
-                isOrdered);
+                isOrdered,
+                needsCuts() ? known.sideOf(area.partition()) : GatheredKeys.Side.ALL);
     }
 
+    /// A common partition has a token of its own only in a snapshot. Otherwise keys may come and go during the read, so
+    /// each token covers its slots wherever they are: see [NameCursor].
+    ///
     /// @param positions the replies of the partitions that were asked
     private Reply plan(List<Reply> positions) {
+        record Found(Layout.Area area, long position, long keyCount) {}
         Iterator<Reply> next = positions.iterator();
-        List<Reply> partitions = new ArrayList<>();
+        List<Found> listed = new ArrayList<>();
+        Map<Integer, Long> gatheredCounts = new TreeMap<>();
         for (Layout.Area area : areas) {
-            if (isAsked(area)) {
-                List<Reply> both = ((Reply.Array) next.next()).elements();
-                partitions.add(partition(area, numberOf(both.getFirst()), numberOf(both.getLast())));
-            } else {
-                partitions.add(partition(area, 0, UNKNOWN));
-            }
+            List<Reply> both = isAsked(area)
+                    ? ((Reply.Array) next.next()).elements()
+                    : List.of(Reply.integer(0), Reply.integer(UNKNOWN));
+            var found = new Found(area, numberOf(both.getFirst()), numberOf(both.getLast()));
+            if (needsCuts() || !known.isCommon(area.partition())) listed.add(found);
+            else gatheredCounts.put(PartitionId.of(area.partition()).placement(), Math.max(0, found.keyCount()));
+        }
+        List<Reply> partitions = new ArrayList<>();
+        for (Found each : listed) {
+            long gathered = gatheredCounts.getOrDefault(
+                    PartitionId.of(each.area().partition()).placement(), 0L);
+            // Rounded up, because clients pass over a partition without keys.
+            long share = Math.ceilDiv(gathered * each.area().slotCount(), HashSlot.COUNT);
+            partitions.add(partition(each.area(), each.position(), each.keyCount() + share));
         }
         return Reply.array(partitions);
     }

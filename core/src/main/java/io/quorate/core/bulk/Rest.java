@@ -5,6 +5,8 @@ import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Placement;
 import io.quorate.core.control.Spans;
 import io.quorate.core.partition.KeySpan;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.wire.ByteSink;
@@ -24,7 +26,9 @@ import java.util.Optional;
 /// @param from the lower bound of the first range
 /// @param end the row behind the slots that are read
 /// @param owned the span of the partition
-public record Rest(int partition, String from, List<Step> steps, RowKey end, KeySpan owned) {
+/// @param names empty unless gathered keys matter to the read
+public record Rest(
+        int partition, String from, List<Step> steps, RowKey end, KeySpan owned, Optional<NameCursor> names) {
     private static final byte OF_RANGES = 'R';
     private static final int USUAL_BYTES = 64;
 
@@ -34,15 +38,33 @@ public record Rest(int partition, String from, List<Step> steps, RowKey end, Key
     /// @param row the next row to read
     public record Step(String to, RowKey row) {}
 
+    private Rest(int partition, String from, List<Step> steps, RowKey end, KeySpan owned) {
+        this(partition, from, steps, end, owned, Optional.empty());
+    }
+
+    private static Rest of(NameCursor names, Placement placement, KeySpan span, RowKey end) {
+        return new Rest(
+                new PartitionId(placement.id(), names.owner().number()).code(),
+                span.from(),
+                List.of(new Step(span.to(), names.row())),
+                end,
+                names.owner().span(),
+                Optional.of(names));
+    }
+
     /// The rest at the cursor of a request.
     ///
     /// @throws Refusal if the cursor is not one of the token
-    public static Rest of(PageRequest request, KnownTables known) {
+    public static Rest of(PageRequest request, KnownTables known, Rules rules) {
         Token token = request.token();
         KeySpan span = token.span();
         RowKey first = Key.headsOfSlot(request.database(), request.firstSlot());
         RowKey behind = Key.headsOfSlot(request.database(), request.lastSlot() + 1);
         RowKey end = Key.headsOfSlot(request.database(), Math.min(request.lastSlot() + 1, span.endSlot()));
+        if (!token.hasCut() && request.cursor().filter(NameCursor::isOne).isPresent()) {
+            Placement its = known.placementOf(token.partition()).orElseThrow(Rest::invalid);
+            return of(NameCursor.decode(request.cursor().orElseThrow(), first, end, its.spans()), its, span, end);
+        }
         String from = span.from();
         List<Step> steps = new ArrayList<>();
         if (request.cursor()
@@ -67,7 +89,10 @@ public record Rest(int partition, String from, List<Step> steps, RowKey end, Key
             if (known.spanVersion(token.partition()) == 0) return new Rest(token.partition(), from, steps, end, span);
             throw new Refusal("ERR the partition has split since the plan was made: plan again");
         }
-        Spans.Owner owner = placement.get().spans().ownerOf(Key.slotOfHead(row), from);
+        Spans spans = placement.get().spans();
+        if (spans.common() != Spans.NO_COMMON && rules.hold(Rule.TOKEN_COVERS_GATHERED_KEYS))
+            return of(NameCursor.at(row, end, spans), placement.get(), span, end);
+        Spans.Owner owner = spans.ownerOf(Key.slotOfHead(row), from);
         if (!owner.span().to().isEmpty()
                 && KeySpan.isBelow(owner.span().to(), steps.getFirst().to()))
             steps.addFirst(new Step(owner.span().to(), row));
@@ -91,7 +116,7 @@ public record Rest(int partition, String from, List<Step> steps, RowKey end, Key
         }
     }
 
-    private static Refusal invalid() {
+    static Refusal invalid() {
         return new Refusal("ERR invalid cursor");
     }
 
@@ -114,6 +139,7 @@ public record Rest(int partition, String from, List<Step> steps, RowKey end, Key
     ///
     /// @param next the row at which the page has ended; empty if it has reached [#endOfPage]
     Optional<RowKey> after(Optional<RowKey> next, KeySpan span) {
+        if (names.isPresent()) return names.get().after(next.orElseGet(this::endOfPage));
         Optional<RowKey> row = next.or(() -> Optional.of(endOfPage()).filter(its -> its.compareTo(end) < 0));
         if (row.isEmpty()) return afterRange();
         if (steps.size() == 1 && from.equals(span.from())) return row;

@@ -1,6 +1,7 @@
 package io.quorate.core.bulk;
 
 import io.quorate.core.command.Refusal;
+import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -20,6 +21,7 @@ import java.util.Base64;
 /// @param span the keys to read, wherever they move meanwhile
 /// @param spanVersion that of the partition when the plan was made
 /// @param isOrdered true if the keys are found by their order, because they are few of their partition
+/// @param side the keys of the span that the partition had at the cut; all without a cut
 public record Token(
         long origin,
         long index,
@@ -31,7 +33,8 @@ public record Token(
         Cut cut,
         KeySpan span,
         long spanVersion,
-        boolean isOrdered) {
+        boolean isOrdered,
+        GatheredKeys.Side side) {
     /// One moment of all partitions with leaders.
     ///
     /// @param time the hybrid time that decides what has expired
@@ -47,7 +50,18 @@ public record Token(
 
     Token at(long offset) {
         return new Token(
-                origin, index, partition, tableCount, offset, isEventual, selection, cut, span, spanVersion, isOrdered);
+                origin,
+                index,
+                partition,
+                tableCount,
+                offset,
+                isEventual,
+                selection,
+                cut,
+                span,
+                spanVersion,
+                isOrdered,
+                side);
     }
 
     byte[] encoded() {
@@ -68,6 +82,10 @@ public record Token(
         span.encode(sink);
         sink.putVarint(spanVersion);
         sink.putByte(isOrdered ? 1 : 0);
+        if (!side.keys().isEmpty()) {
+            side.keys().encode(sink);
+            sink.putByte(side.isCommon() ? 1 : 0);
+        }
         String text = Base64.getUrlEncoder().withoutPadding().encodeToString(sink.toByteArray());
         return (hasCut() ? (char) OF_CUT + text : text).getBytes(StandardCharsets.US_ASCII);
     }
@@ -94,7 +112,10 @@ public record Token(
                     hasCut ? new Cut(source.getLong(), source.getLong()) : Cut.NONE,
                     source.remaining() > 0 ? KeySpan.decode(source) : KeySpan.ALL,
                     source.remaining() > 0 ? source.getVarint() : 0,
-                    source.remaining() > 0 && source.getByte() == 1);
+                    source.remaining() > 0 && source.getByte() == 1,
+                    source.remaining() > 0
+                            ? new GatheredKeys.Side(GatheredKeys.decode(source), source.getByte() == 1)
+                            : GatheredKeys.Side.ALL);
         } catch (IllegalArgumentException | MalformedException _) {
             throw malformed();
         }

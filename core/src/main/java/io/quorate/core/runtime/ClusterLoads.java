@@ -3,16 +3,21 @@ package io.quorate.core.runtime;
 import io.quorate.core.command.Layout;
 import io.quorate.core.control.Balancer;
 import io.quorate.core.control.Change;
+import io.quorate.core.control.LayoutPlanner;
 import io.quorate.core.control.Members;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.Placements;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.Node;
 import io.quorate.core.node.host.SnapshotTurns;
+import io.quorate.core.partition.GatherMode;
 import io.quorate.core.partition.KeySpan;
+import io.quorate.core.partition.PrefixSet;
 import io.quorate.core.shard.ClusterShard;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.env.ShardEnv;
@@ -20,13 +25,18 @@ import io.quorate.core.shard.move.Moves;
 import io.quorate.core.shard.partition.PartitionContext;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.shard.slots.TableSite;
+import io.quorate.core.table.Arrangement;
 import io.quorate.core.table.Distribution;
+import io.quorate.core.table.Division;
 import io.quorate.core.table.LoadReport;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.core.table.TableName;
+import io.quorate.core.table.UseReport;
+import io.quorate.core.table.WatchedPrefix;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,10 +44,12 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /// The distribution of data and load in a cluster: shows it to clients and, while this node is the controller, has the
-/// [Balancer] even it out.
+/// [LayoutPlanner] shape it and the [Balancer] even it out.
 public final class ClusterLoads implements Distribution {
     private static final int ROUND_MILLIS = 5_000;
 
@@ -48,6 +60,8 @@ public final class ClusterLoads implements Distribution {
     private final SnapshotTurns snapshots;
     private final LoadSurvey survey;
     private final Moves moves;
+    private final ShardUses uses;
+    private final LayoutPlanner planner;
     private final Balancer balancer;
     private final long roundNanos;
     private LongSupplier freeBytes = () -> Long.MAX_VALUE;
@@ -65,7 +79,8 @@ public final class ClusterLoads implements Distribution {
         PartitionContext storage = this.shard.storage();
         env = storage.env();
         snapshots = shard.snapshots();
-        survey = new LoadSurvey(self, env, node, this::report, this::ownAlarms, snapshots.bandwidth());
+        uses = new ShardUses(node, this.shard.sampler(), this::bytesOf);
+        survey = new LoadSurvey(self, env, node, this::report, this::ownAlarms, uses, snapshots.bandwidth());
         moves = new Moves(
                 self,
                 node.shard().number(),
@@ -78,6 +93,7 @@ public final class ClusterLoads implements Distribution {
                         survey::hasRoom,
                         snapshots.bandwidth()),
                 node.replicas()::carry);
+        planner = new LayoutPlanner(storage.rules());
         balancer = new Balancer(storage.rules());
         roundNanos = storage.rules().limit(ROUND_MILLIS, 200) * 1_000_000L;
         if (node.shard().isFirst()) node.checkLearners(this::hasRoom);
@@ -95,6 +111,11 @@ public final class ClusterLoads implements Distribution {
         snapshots.bandwidth().follow(() -> (long) Math.ceil(share * (double) bytesASecond.getAsLong()));
         freeBytes = room;
         snapshots.fills().follow(room);
+    }
+
+    /// Sets the source of the use of processors since its last call, which is made on the shard's thread.
+    public void followWork(Supplier<UseReport.Work> work) {
+        uses.follow(work);
     }
 
     /// Learns of newer metadata.
@@ -117,6 +138,10 @@ public final class ClusterLoads implements Distribution {
     @Override
     public void weigh(ObjLongConsumer<String> sizes) {
         moves.weigh(sizes);
+    }
+
+    private long bytesOf(WatchedPrefix watched) {
+        return moves.bytesOf(watched.placement(), watched.prefix());
     }
 
     private List<String> ownAlarms() {
@@ -154,13 +179,24 @@ public final class ClusterLoads implements Distribution {
         env.scheduleTick(roundNanos, this::balance);
         if (node.metadata().level() < FeatureLevel.MOVES
                 || node.controller().filter(self::equals).isEmpty()) return;
+        Optional<List<WatchedPrefix>> watched = Optional.of(planner.watched())
+                .filter(_ -> node.metadata().placements().policy().needsSamples());
         // No table has this name, so no hot keys are sent.
-        survey.begin(TableName.SYSTEM, reports -> {
-            loads = new TreeMap<>();
-            byPartition(reports.values())
-                    .forEach((partition, led) ->
-                            loads.put(PartitionId.of(partition), new Balancer.Load(led.bytes(), led.rate())));
+        survey.begin(TableName.SYSTEM, watched, (reports, used) -> {
             Metadata metadata = node.metadata();
+            Map<Integer, LoadReport.Led> figures = byPartition(reports.values());
+            loads = new TreeMap<>();
+            figures.forEach((partition, led) -> {
+                PartitionId id = PartitionId.of(partition);
+                Optional<NodeId> clients = metadata.placements()
+                        .find(id)
+                        .flatMap(PartitionState::leader)
+                        .map(leader -> used.get(metadata.shardOf(id, leader.node())))
+                        .map(its -> its.clients().get(partition));
+                loads.put(id, new Balancer.Load(led.bytes(), led.rate(), clients));
+            });
+            watched.ifPresent(its -> planner.next(metadata, new LayoutPlanner.Round(its, used.values(), figures))
+                    .forEach(node::propose));
             if (!metadata.members().takingPart().stream()
                     .allMatch(member -> member.isDead() || hasReported(member.id(), reports))) return;
             balancer.next(metadata, loads).forEach(node::propose);
@@ -210,13 +246,34 @@ public final class ClusterLoads implements Distribution {
                     map.spanOf(number).orElseGet(() -> KeySpan.ofSlots(area.firstSlot(), area.lastSlot() + 1)),
                     map.leaderOf(number).map(map::nameOf),
                     map.replicasOf(number).stream().map(map::nameOf).toList(),
-                    Optional.ofNullable(figures.get(number))));
+                    Optional.ofNullable(figures.get(number)),
+                    map.isCommon(number)));
         }
+        parts.sort(Comparator.comparing(Part::isCommon));
         return parts;
     }
 
     @Override
     public void split(Table table, byte[] key, Consumer<TableCatalog.Outcome> then) {
         new SplitRequest(node, moves, env, table, key, then).goOn();
+    }
+
+    @Override
+    public Optional<Arrangement> arrangementOf(Table table) {
+        Placements all = node.metadata().placements();
+        GatherMode mode = all.policy().gather();
+        return all.of(table.placement())
+                .filter(its ->
+                        its.of().division() == Division.HASH && table.quorum().isEmpty())
+                .map(its -> new Arrangement(
+                        its.spans().spreading(),
+                        mode,
+                        its.spans().gathered(),
+                        mode == GatherMode.AUTO ? uses.declined(its.id()) : List.of()));
+    }
+
+    @Override
+    public void gather(Table table, UnaryOperator<PrefixSet> edit, Consumer<TableCatalog.Outcome> then) {
+        new GatherRequest(node, env, table, edit, then).goOn();
     }
 }

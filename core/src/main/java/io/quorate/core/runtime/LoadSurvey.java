@@ -13,14 +13,18 @@ import io.quorate.core.rpc.PeerService;
 import io.quorate.core.rpc.RequestId;
 import io.quorate.core.rpc.Timers;
 import io.quorate.core.table.LoadReport;
+import io.quorate.core.table.UseReport;
+import io.quorate.core.table.WatchedPrefix;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -28,13 +32,13 @@ import java.util.function.Supplier;
 /// Gathers the [LoadReport]s of all shards.
 ///
 /// ```
-/// question:  | 1 u8 | request id | table | mean rate | count | node | free bytes | ... | alarms |
-/// answer:    | 2 u8 | request id | report | alarms |
+/// question:  | 1 u8 | request id | table | mean rate | count | node | free bytes | ... | alarms | watched prefixes |
+/// answer:    | 2 u8 | request id | report | alarms | uses |
 /// ```
 ///
 /// A question names the nodes with little room on their disks, so that no leader sends them a span. It also has
 /// the requests a second that a shard leads on average. The [MoveAlarms] of all shards reach every node in the same
-/// way; older releases send none.
+/// way; older releases send none. Only the rounds of the controller have prefixes and a [UseReport].
 final class LoadSurvey implements PeerService {
     private static final int QUESTION = 1;
     private static final int ANSWER = 2;
@@ -51,12 +55,13 @@ final class LoadSurvey implements PeerService {
     /// Most alarms that are passed on: many have one cause.
     private static final int ALARMS_MAX = 8;
 
-    private record Answer(LoadReport report, List<String> alarms) {}
+    private record Answer(LoadReport report, List<String> alarms, UseReport uses) {}
 
     private final NodeId self;
     private final Supplier<List<String>> ownAlarms;
     private final Node node;
     private final Function<String, LoadReport> own;
+    private final ShardUses ownUses;
     private final Bandwidth bandwidth;
     private final PeerChannel channel;
     private final PeerCalls<Answer> calls;
@@ -74,7 +79,9 @@ final class LoadSurvey implements PeerService {
             Node node,
             Function<String, LoadReport> own,
             Supplier<List<String>> ownAlarms,
+            ShardUses ownUses,
             Bandwidth bandwidth) {
+        this.ownUses = ownUses;
         this.ownAlarms = ownAlarms;
         this.bandwidth = bandwidth;
         this.self = self.node();
@@ -88,6 +95,16 @@ final class LoadSurvey implements PeerService {
     ///
     /// @param then receives the reports by their shards, never from inside the call
     void begin(String table, Consumer<Map<ShardId, LoadReport>> then) {
+        begin(table, Optional.empty(), (reports, _) -> then.accept(reports));
+    }
+
+    /// As above, for a round of the controller.
+    ///
+    /// @param watched empty if the shards are to keep their samples of requests
+    void begin(
+            String table,
+            Optional<List<WatchedPrefix>> watched,
+            BiConsumer<Map<ShardId, LoadReport>, Map<ShardId, UseReport>> then) {
         List<NodeId> nodes = node.metadata().members().present().stream()
                 .filter(other -> other.equals(self)
                         || node.isAlive(other) && node.replicas().level(other) >= FeatureLevel.MOVES)
@@ -96,10 +113,13 @@ final class LoadSurvey implements PeerService {
                 .filter(other -> !other.equals(node.shard()))
                 .toList();
         Map<ShardId, LoadReport> reports = new TreeMap<>();
+        Map<ShardId, UseReport> uses = new TreeMap<>();
+        watched.ifPresent(its -> uses.put(node.shard(), ownUses.report(its)));
         Set<String> raised = new TreeSet<>(ownAlarms.get());
-        calls.call(others, (to, request) -> channel.send(to, sink -> putQuestion(request, table, sink)))
+        calls.call(others, (to, request) -> channel.send(to, sink -> putQuestion(request, table, watched, sink)))
                 .onAnswer((from, answer) -> {
                     reports.put(from, answer.report());
+                    uses.put(from, answer.uses());
                     raised.addAll(answer.alarms());
                 })
                 .onEnd(_ -> {
@@ -119,7 +139,7 @@ final class LoadSurvey implements PeerService {
                             / reports.size();
                     bandwidth.othersLead(meanRate);
                     alarms = raised.stream().limit(ALARMS_MAX).toList();
-                    then.accept(reports);
+                    then.accept(reports, uses);
                 });
     }
 
@@ -138,7 +158,7 @@ final class LoadSurvey implements PeerService {
         freeBytes.computeIfPresent(on, (_, free) -> free - bytes);
     }
 
-    private void putQuestion(RequestId request, String table, ByteSink sink) {
+    private void putQuestion(RequestId request, String table, Optional<List<WatchedPrefix>> watched, ByteSink sink) {
         sink.putByte(QUESTION);
         request.encode(sink);
         sink.putText(table);
@@ -149,6 +169,15 @@ final class LoadSurvey implements PeerService {
             sink.putVarint(bytes);
         });
         putAlarms(alarms, sink);
+        if (watched.isEmpty()) return;
+        sink.putVarint(watched.get().size());
+        for (WatchedPrefix each : watched.get()) each.encode(sink);
+    }
+
+    private static List<WatchedPrefix> getWatched(ByteSource source) {
+        List<WatchedPrefix> all = new ArrayList<>();
+        for (int left = source.getCount(Integer.BYTES); left > 0; left--) all.add(WatchedPrefix.decode(source));
+        return all;
     }
 
     private static void putAlarms(List<String> all, ByteSink sink) {
@@ -172,23 +201,33 @@ final class LoadSurvey implements PeerService {
         int kind = message.getByte();
         RequestId request = RequestId.decode(message);
         if (kind == ANSWER) {
-            calls.answered(from, request, new Answer(LoadReport.decode(message), getAlarms(message)));
+            calls.answered(
+                    from,
+                    request,
+                    new Answer(
+                            LoadReport.decode(message),
+                            getAlarms(message),
+                            message.remaining() > 0 ? UseReport.decode(message) : UseReport.NONE));
             return;
         }
         LoadReport report = own.apply(message.getText());
         // The controller asks all the time, and so knows best.
-        if (from.isFirst() && node.controller().filter(from.node()::equals).isPresent()) {
+        boolean isController =
+                from.isFirst() && node.controller().filter(from.node()::equals).isPresent();
+        if (isController) {
             bandwidth.othersLead(message.getVarint());
             freeBytes.clear();
             for (int left = message.getCount(NodeId.BYTES); left > 0; left--)
                 freeBytes.put(NodeId.decode(message), message.getVarint());
             alarms = getAlarms(message);
         }
+        UseReport uses = isController && message.remaining() > 0 ? ownUses.report(getWatched(message)) : null;
         channel.send(from, sink -> {
             sink.putByte(ANSWER);
             request.encode(sink);
             report.encode(sink);
             putAlarms(ownAlarms.get(), sink);
+            if (uses != null) uses.encode(sink);
         });
     }
 }

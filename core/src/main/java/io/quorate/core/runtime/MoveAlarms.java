@@ -3,13 +3,17 @@ package io.quorate.core.runtime;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.node.Node;
 import io.quorate.core.shard.move.Moves;
+import io.quorate.core.table.LoadReport;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The alarms of one shard about snapshots and moves that keep starting again.
+/// The alarms of one shard about snapshots and moves that keep starting again, and about gathered keys.
 final class MoveAlarms {
     /// A single fault may cause a restart or two.
     private static final int RESTARTS = 3;
+
+    /// Twice the size up to which the cluster gathers a prefix by itself.
+    private static final long COMMON_BYTES_MAX = 2L << 30;
 
     private MoveAlarms() {}
 
@@ -23,6 +27,13 @@ final class MoveAlarms {
                     "the move of keys out of partition " + PartitionId.of(partition) + " keeps starting again: let it"
                             + " end before you change tables, flush or restart nodes, check the disks and links of its"
                             + " replicas, or raise move-rate");
+        }
+        for (LoadReport.Led led : moves.loads()) {
+            PartitionId id = PartitionId.of(led.partition());
+            if (led.bytes() <= COMMON_BYTES_MAX || !node.metadata().placements().isCommon(id)) continue;
+            alarms.add(
+                    "the gathered keys in partition " + id
+                            + " have more than 2 GiB, and never split: delete some, or see GATHER LIST and GATHER REMOVE a prefix");
         }
         return alarms;
     }

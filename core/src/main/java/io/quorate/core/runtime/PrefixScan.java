@@ -47,7 +47,10 @@ final class PrefixScan {
         var scan =
                 new PrefixScan(route, (name + ":*").getBytes(US_ASCII), hasDatabases ? RowKey.DATABASES_MAX : 1, then);
         for (Layout.Area area : map.partitions()) {
-            if (map.partitionOf(owner, area.firstSlot()) != area.partition()) continue;
+            boolean mayHaveKeys = map.isCommon(area.partition())
+                    ? map.tablesOf(area.partition()).contains(owner)
+                    : map.partitionOf(owner, area.firstSlot()) == area.partition();
+            if (!mayHaveKeys) continue;
             scan.openCount++;
             scan.ask(area, 0, area.start());
         }

@@ -99,6 +99,7 @@ final class CommandExecutor {
                 request.options().database());
         execution.runsIn(request.target().number());
         execution.observeParts(parts);
+        features.sampler.prepare(request, execution.transaction());
         features.idleTimes.prepare(request, execution.transaction());
         if (request.isExec() || request.command().isScripting()) execution.buildWith(() -> prebuiltOf(request));
         if (shard.partitions().hasSalt()) {

@@ -16,6 +16,7 @@ import io.quorate.core.shard.idle.IdleTimes;
 import io.quorate.core.shard.leaderless.LeaderlessRequests;
 import io.quorate.core.shard.leaderless.TableStates;
 import io.quorate.core.shard.load.HotKeys;
+import io.quorate.core.shard.load.RequestSampler;
 import io.quorate.core.shard.lock.Locks;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.multi.TransactionCommands;
@@ -71,6 +72,7 @@ final class Features {
     final FirstUses firstUses;
     final RoomQueue room;
     final HotKeys hotKeys;
+    final RequestSampler sampler;
     final Caches caches;
     final IdleTimes idleTimes;
     final Salt salt;
@@ -116,11 +118,12 @@ final class Features {
                 longScript,
                 forwarding,
                 observer::prepareFor);
-        bulk = new BulkRequests(shard.partitions(), new Pace(shard.env()::monotonicNanos));
+        bulk = new BulkRequests(shard.partitions(), new Pace(shard.env()::monotonicNanos), shard.rules());
         snapshots = new SnapshotReads(shard, storage.memory().readBytesMax());
         watermarks = new Watermarks(shard.env(), shard.partitions(), shard.rules());
         firstUses = new FirstUses(shard, observer);
         salt = new Salt(shard.partitions(), this::table);
+        sampler = new RequestSampler(shard.env(), shard.partitions());
         hotKeys = new HotKeys(shard.env(), shard.partitions());
         caches = new Caches(shard, storage, counts, watches::isWatched);
         idleTimes = new IdleTimes(shard, storage.memory().readBytesMax());

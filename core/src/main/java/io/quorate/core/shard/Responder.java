@@ -29,6 +29,7 @@ record Responder(ShardContext shard, Features features, KeyspaceCounts counts, C
     /// @param done offset of what the run has written; 0 if nothing
     Verdict reply(Request request, Execution execution, Reply result, long done, long beganNanos) {
         long seen = execution.transaction().seenLsn();
+        features.sampler.ran(request, execution.transaction());
         if (result instanceof Reply.Blocked blocked) {
             counts.ran(execution.transaction());
             return features.blocking.block(request, blocked);

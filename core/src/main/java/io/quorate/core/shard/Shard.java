@@ -26,6 +26,7 @@ import io.quorate.core.shard.forwarding.ReplicaWait;
 import io.quorate.core.shard.forwarding.SyncCounts;
 import io.quorate.core.shard.idle.IdleTimes;
 import io.quorate.core.shard.load.HotKeys;
+import io.quorate.core.shard.load.RequestSampler;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.KeyspaceCounts;
 import io.quorate.core.shard.partition.Partition;
@@ -293,6 +294,10 @@ public final class Shard {
     /// The keys that this node's clients use most.
     public HotKeys hotKeys() {
         return features.hotKeys;
+    }
+
+    public RequestSampler sampler() {
+        return features.sampler;
     }
 
     /// The tables with `max-bytes`.

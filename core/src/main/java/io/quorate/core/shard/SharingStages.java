@@ -51,6 +51,7 @@ record SharingStages(Features features, RequestRouter router, CommandObserver ob
 
     @Override
     public void answered(Target target, List<Request> commands, long nanos) {
+        features.sampler.shared(target, commands);
         features.spanning
                 .counts()
                 .shared(

@@ -3,6 +3,7 @@ package io.quorate.core.bulk;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
@@ -51,7 +52,18 @@ class HeadEncoderTest {
     /// The rows of the reply for the key `k`.
     private static String reply(Head head, long nowMillis, String... options) {
         byte[] token = new Token(
-                        0, 1, 0, 1, 0, false, new Selection("", Selection.ANY), Token.Cut.NONE, KeySpan.ALL, 0, false)
+                        0,
+                        1,
+                        0,
+                        1,
+                        0,
+                        false,
+                        new Selection("", Selection.ANY),
+                        Token.Cut.NONE,
+                        KeySpan.ALL,
+                        0,
+                        false,
+                        GatheredKeys.Side.ALL)
                 .encoded();
         byte[][] arguments = Stream.concat(
                         Stream.of(bytes("BULK"), bytes("READ"), token, bytes("0")),

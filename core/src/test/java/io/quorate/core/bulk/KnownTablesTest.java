@@ -7,6 +7,7 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.table.Preset;
@@ -32,9 +33,20 @@ class KnownTablesTest {
     }
 
     private static Token token(long origin, Selection selection, int tableCount) {
-        return Token.decode(
-                new Token(origin, 10, PARTITION, tableCount, 0, false, selection, Token.Cut.NONE, KeySpan.ALL, 0, false)
-                        .encoded());
+        return Token.decode(new Token(
+                        origin,
+                        10,
+                        PARTITION,
+                        tableCount,
+                        0,
+                        false,
+                        selection,
+                        Token.Cut.NONE,
+                        KeySpan.ALL,
+                        0,
+                        false,
+                        GatheredKeys.Side.ALL)
+                .encoded());
     }
 
     private static String refusal(Runnable check) {

@@ -57,7 +57,7 @@ public final class Arrival {
     private final Newcomer newcomer;
     private final List<String> list;
     private final Partitioning partitioning;
-    private int initialCount;
+    private LayoutPolicy policy = LayoutPolicy.SPREAD;
     private final Division division;
     private final Optional<List<Table>> tables;
     private final RandomGenerator random;
@@ -94,16 +94,15 @@ public final class Arrival {
         this.newcomer = newcomer;
         this.list = List.copyOf(list);
         this.partitioning = partitioning;
-        initialCount = partitioning.count();
         this.division = division;
         this.tables = tables;
         this.random = random;
         this.env = env;
     }
 
-    /// Sets the [Placements#initialCount] of the cluster, if this node forms it.
-    public void beginWith(Partitioning initial) {
-        initialCount = initial.count();
+    /// Sets the policy of the cluster, if this node forms it.
+    public void beginWith(LayoutPolicy initial) {
+        policy = initial;
     }
 
     /// Has a new cluster begin with a backup. A cluster that exists is joined as usual.
@@ -165,13 +164,20 @@ public final class Arrival {
     }
 
     private void form(List<Newcomer> founders) {
-        if (initialCount != partitioning.count()
-                && founders.stream().anyMatch(founder -> founder.description().level() < FeatureLevel.MOVES)) {
+        int level = founders.stream()
+                .mapToInt(founder -> founder.description().level())
+                .min()
+                .orElseThrow();
+        // Beside an older release, a cluster begins as one that was upgraded.
+        LayoutPolicy known = level >= FeatureLevel.GATHERING
+                ? policy
+                : LayoutPolicy.spreadOver(policy.beginsWhole() ? 0 : policy.initialCount());
+        if (level < known.levelNeeded() && known.initialCount() != partitioning.count()) {
             refuse("initial-partitions needs this release on all nodes: upgrade them, or leave the setting out");
             return;
         }
         long clusterId = random.nextLong(1, Long.MAX_VALUE);
-        Change.Formed formed = formed(clusterId, founders).beginningWith(initialCount);
+        Change.Formed formed = formed(clusterId, founders).beginningWith(known);
         Optional<Seed> seed = Optional.empty();
         if (restore.isPresent()) {
             String source = restore.get().source();

@@ -1,7 +1,9 @@
 package io.quorate.core.control;
 
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.partition.GatherMode;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.table.Division;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,16 +28,27 @@ public final class Balancer {
     /// Rounds for which a partition stays as it was pinned.
     private static final int REST_ROUNDS = 60;
 
+    /// Rounds for which a leader stays once it has moved to its clients.
+    private static final int FOLLOW_ROUNDS = 12;
+
     private static final int STEPS_MAX = 64;
 
     /// The figures of a partition.
-    public record Load(long bytes, long rate) {}
+    ///
+    /// @param clients the node through which nearly all its requests come, if there is one
+    public record Load(long bytes, long rate, Optional<NodeId> clients) {
+        public Load(long bytes, long rate) {
+            this(bytes, rate, Optional.empty());
+        }
+    }
 
     /// A partition with the nodes that it should have, its leader first.
     private record Placed(PartitionId id, Placement placement, List<NodeId> nodes, Load load) {}
 
     private final Rules rules;
     private final Map<PartitionId, Long> pinnedRounds = new TreeMap<>();
+    private final Map<PartitionId, Long> followedRounds = new TreeMap<>();
+    private Map<PartitionId, Load> lastLoads = new TreeMap<>();
     private long round;
 
     /// The nodes that the last round has found too busy, and too full.
@@ -63,6 +76,10 @@ public final class Balancer {
                 .allMatch(member -> member.isDead() || member.condition() == Condition.FIT);
         List<NodeId> areBusy = areFit ? busy.above() : List.of();
         List<NodeId> areFull = full.above();
+        followedRounds.values().removeIf(followed -> round - followed > FOLLOW_ROUNDS);
+        if (areFit && metadata.placements().policy().gather() == GatherMode.AUTO)
+            for (Placed each : all) busy.followClients(each, ring).ifPresent(changes::add);
+        lastLoads = new TreeMap<>(loads);
         if (areFit) busy.even(wereBusy, ring, changes);
         full.even(wereFull, ring, changes);
         wereBusy = areBusy;
@@ -74,7 +91,7 @@ public final class Balancer {
     private static List<Placed> placed(Metadata metadata, Ring ring, Map<PartitionId, Load> loads) {
         List<Placed> all = new ArrayList<>();
         for (Placement placement : metadata.placements().byId().values()) {
-            for (Spans.Owner owner : placement.spans().owners()) {
+            for (Spans.Owner owner : placement.spans().ownersWithCommon()) {
                 var id = new PartitionId(placement.id(), owner.number());
                 PartitionState state = placement.partitions().get(owner.number());
                 List<NodeId> wanted = ring.replicas(placement, owner.number());
@@ -139,6 +156,27 @@ public final class Balancer {
 
         private boolean isAbove(NodeId node) {
             return level(node, 0) > TOLERANCE * average && level(node, 0) - average > (double) differenceMin;
+        }
+
+        /// Gives the lead of a whole table by hash, or of gathered keys, to the node that its clients use for the
+        /// second time. That saves each request a round trip.
+        Optional<Change> followClients(Placed partition, Ring ring) {
+            Spans spans = partition.placement().spans();
+            boolean hasAllSlots = spans.common() == partition.id().number()
+                    || spans.owners().size() == 1 && partition.placement().of().division() == Division.HASH;
+            NodeId to = partition.load().clients().orElse(null);
+            Load last = lastLoads.get(partition.id());
+            if (!hasAllSlots
+                    || to == null
+                    || last == null
+                    || !last.clients().equals(Optional.of(to))
+                    || sizeOf(partition) < differenceMin) return Optional.empty();
+            List<NodeId> pins = pinsOf(partition, partition.nodes().getFirst(), to, ring);
+            if (pins.isEmpty()) return Optional.empty();
+            pinnedRounds.put(partition.id(), round);
+            if (to.equals(partition.nodes().getFirst()) || followedRounds.putIfAbsent(partition.id(), round) != null)
+                return Optional.empty();
+            return Optional.of(new Change.Pinned(partition.id(), pins));
         }
 
         /// Relieves the nodes that are above the tolerance for the second time.

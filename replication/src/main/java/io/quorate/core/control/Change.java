@@ -4,8 +4,11 @@ import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.Versioned;
+import io.quorate.core.partition.GatherMode;
+import io.quorate.core.partition.PrefixSet;
 import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.PlacementClass;
+import io.quorate.core.table.Spreading;
 import io.quorate.core.table.Table;
 import io.quorate.core.time.HybridTime;
 import java.util.List;
@@ -41,7 +44,7 @@ public sealed interface Change extends Versioned {
             Table table,
             List<Table> others,
             List<ReplicaSet> replicas,
-            int initialCount)
+            LayoutPolicy policy)
             implements Change {
         public Formed {
             founders = List.copyOf(founders);
@@ -57,13 +60,20 @@ public sealed interface Change extends Versioned {
                 Table table,
                 List<Table> others,
                 List<ReplicaSet> replicas) {
-            this(clusterId, partitionCount, founders, table, others, replicas, 0);
+            this(clusterId, partitionCount, founders, table, others, replicas, LayoutPolicy.SPREAD);
         }
 
-        /// The same cluster with another [Placements#initialCount].
-        public Formed beginningWith(int count) {
+        /// The same cluster with another policy.
+        public Formed beginningWith(LayoutPolicy other) {
+            int count = other.initialCount() == partitionCount ? 0 : other.initialCount();
             return new Formed(
-                    clusterId, partitionCount, founders, table, others, replicas, count == partitionCount ? 0 : count);
+                    clusterId,
+                    partitionCount,
+                    founders,
+                    table,
+                    others,
+                    replicas,
+                    new LayoutPolicy(count, other.beginsWhole(), other.gather()));
         }
 
         /// True if a founder has users for the cluster, which then serves no client before it has some.
@@ -300,6 +310,25 @@ public sealed interface Change extends Versioned {
 
     /// Sets `repair-after` for the whole cluster; 0 for never.
     record RepairTimeSet(long millis) implements OfRepair {}
+
+    /// A change that needs [FeatureLevel#GATHERING].
+    sealed interface OfLayout extends Change {
+        @Override
+        default int levelNeeded() {
+            return FeatureLevel.GATHERING;
+        }
+    }
+
+    /// Sets `gather` for the whole cluster.
+    record GatherModeSet(GatherMode mode) implements OfLayout {}
+
+    /// Begins to gather more keys of a placement, or fewer. Moves carry that out.
+    ///
+    /// @param version that of the gathered keys which the change was computed from
+    record Gathered(int placement, long version, PrefixSet prefixes) implements OfLayout {}
+
+    /// Lets the partitions of a placement that has begun whole split.
+    record PlacementSpread(int placement, Spreading reason) implements OfLayout {}
 
     /// Sets `pipeline-order` for the whole cluster.
     record PipelineOrderSet(PipelineOrder order) implements Change {

@@ -1,8 +1,12 @@
 package io.quorate.core.control;
 
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.partition.GatherMode;
+import io.quorate.core.partition.PrefixSet;
 import io.quorate.core.table.PipelineOrder;
+import io.quorate.core.table.Spreading;
 import io.quorate.core.table.Table;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -58,6 +62,10 @@ public final class ChangeCodec {
     private static final int FOLLOWERS_SET = 46;
     private static final int SHARDS_RAISED = 47;
     private static final int PIPELINE_ORDER_SET = 48;
+    private static final int FORMED_WITH_POLICY = 49;
+    private static final int GATHER_MODE_SET = 50;
+    private static final int GATHERED = 51;
+    private static final int PLACEMENT_SPREAD = 52;
 
     private ChangeCodec() {}
 
@@ -65,16 +73,23 @@ public final class ChangeCodec {
     public static void encode(Change change, ByteSink sink) {
         switch (change) {
             case Change.Formed formed -> {
-                sink.putByte(formed.initialCount() == 0 ? FORMED : FORMED_WITH_COUNT);
+                int level = formed.policy().levelNeeded();
+                sink.putByte(
+                        switch (level) {
+                            case FeatureLevel.FIRST -> FORMED;
+                            case FeatureLevel.MOVES -> FORMED_WITH_COUNT;
+                            default -> FORMED_WITH_POLICY;
+                        });
                 sink.putLong(formed.clusterId());
                 sink.putVarint(formed.partitionCount());
                 Fields.put(sink, formed.founders(), Newcomer::encode);
                 formed.table().encode(sink);
                 Fields.put(sink, formed.others(), Table::encode);
                 Fields.put(sink, formed.replicas(), ReplicaSet::encode);
-                if (formed.initialCount() != 0) sink.putVarint(formed.initialCount());
+                formed.policy().encode(sink, level);
             }
             case Change.OfMoves ofMoves -> encodeOfMoves(ofMoves, sink);
+            case Change.OfLayout ofLayout -> encodeOfLayout(ofLayout, sink);
             case Change.OfRepair ofRepair -> encodeOfRepair(ofRepair, sink);
             case Change.PipelineOrderSet set -> {
                 sink.putByte(PIPELINE_ORDER_SET);
@@ -231,6 +246,26 @@ public final class ChangeCodec {
         }
     }
 
+    private static void encodeOfLayout(Change.OfLayout change, ByteSink sink) {
+        switch (change) {
+            case Change.GatherModeSet set -> {
+                sink.putByte(GATHER_MODE_SET);
+                sink.putText(set.mode().name());
+            }
+            case Change.Gathered gathered -> {
+                sink.putByte(GATHERED);
+                sink.putVarint(gathered.placement());
+                sink.putVarint(gathered.version());
+                gathered.prefixes().encode(sink);
+            }
+            case Change.PlacementSpread spread -> {
+                sink.putByte(PLACEMENT_SPREAD);
+                sink.putVarint(spread.placement());
+                sink.putText(spread.reason().name());
+            }
+        }
+    }
+
     private static void encodeOfMoves(Change.OfMoves change, ByteSink sink) {
         switch (change) {
             case Change.TableAdopted adopted -> {
@@ -305,7 +340,7 @@ public final class ChangeCodec {
 
     private static Change decode(int kind, ByteSource source) {
         return switch (kind) {
-            case FORMED, FORMED_WITH_COUNT ->
+            case FORMED, FORMED_WITH_COUNT, FORMED_WITH_POLICY ->
                 new Change.Formed(
                         source.getLong(),
                         Fields.smallNumber(source),
@@ -313,7 +348,16 @@ public final class ChangeCodec {
                         Table.decode(source),
                         Fields.list(source, 1, Table::decode),
                         Fields.list(source, NodeId.BYTES, ReplicaSet::decode),
-                        kind == FORMED ? 0 : Fields.smallNumber(source));
+                        kind == FORMED
+                                ? LayoutPolicy.SPREAD
+                                : LayoutPolicy.decode(
+                                        source,
+                                        kind == FORMED_WITH_COUNT ? FeatureLevel.MOVES : FeatureLevel.GATHERING));
+            case GATHER_MODE_SET -> new Change.GatherModeSet(source.getOneOf(GatherMode.values()));
+            case GATHERED ->
+                new Change.Gathered(Fields.smallNumber(source), source.getVarint(), PrefixSet.decode(source));
+            case PLACEMENT_SPREAD ->
+                new Change.PlacementSpread(Fields.smallNumber(source), source.getOneOf(Spreading.values()));
             case TABLE_ADOPTED -> new Change.TableAdopted(Table.decode(source), source.getVarint(), source.getLong());
             case PARTITION_ADDED ->
                 new Change.PartitionAdded(

@@ -72,6 +72,9 @@ public record Metadata(
     /// The version of a cluster with several shards.
     private static final int WITH_SHARDS = 4;
 
+    /// The version from [FeatureLevel#GATHERING] on.
+    private static final int WITH_GATHERING = 5;
+
     /// Result of applying a change.
     public sealed interface Outcome {
         /// The change was made.
@@ -138,6 +141,7 @@ public record Metadata(
             case Change.SpanMoved(Move move) ->
                 with(SpanChanges.movedTables(this, move), SpanChanges.moved(this, move, rules));
             case Change.MoveGivenUp givenUp -> with(SpanChanges.givenUp(this, givenUp));
+            case Change.OfLayout layout -> with(LayoutChanges.changed(this, layout));
             case Change.Pinned pinned ->
                 with(placements.reshared(pinned.partition(), share -> share.pinnedTo(pinned.pins())));
             case Change.TableAltered altered -> tableAltered(altered);
@@ -304,9 +308,10 @@ public record Metadata(
         Tables first = Tables.first(formed.table(), formed.others());
         PlacementClass placement = formed.table().placement();
         unless(
-                formed.initialCount() == 0 || Partitioning.isCount(formed.initialCount()),
-                formed.initialCount() + " partitions");
-        Placements placed = new Placements(0, placements.byId(), 0, formed.initialCount())
+                formed.policy().initialCount() == 0
+                        || Partitioning.isCount(formed.policy().initialCount()),
+                formed.policy().initialCount() + " partitions");
+        Placements placed = new Placements(0, placements.byId(), 0, formed.policy())
                 .added(placement, sets(placement, formed, dealt), dealt, founders, index + 1);
         for (PlacementClass other : first.placements()) {
             if (!other.equals(placement)) {
@@ -314,9 +319,7 @@ public record Metadata(
             }
         }
         LeaderlessPlacements seated = leaderless;
-        int needed = Math.max(
-                formed.initialCount() == 0 ? level : FeatureLevel.MOVES,
-                formed.table().levelNeeded());
+        int needed = Math.max(formed.policy().levelNeeded(), formed.table().levelNeeded());
         for (Table other : formed.others()) needed = Math.max(needed, other.levelNeeded());
         for (Table other : formed.others()) {
             if (other.quorum().isEmpty()) continue;
@@ -332,7 +335,7 @@ public record Metadata(
                 ? Math.min(founders.level(), FeatureLevel.SHARDS)
                 : Math.min(founders.level(), FeatureLevel.LIBRARIES);
         if (founders.level() >= FeatureLevel.ONE_REDIS) {
-            known = FeatureLevel.ONE_REDIS;
+            known = Math.min(founders.level(), FeatureLevel.GATHERING);
             founders = founders.ordering(PipelineOrder.CONNECTION);
         }
         int shardCount = known < FeatureLevel.SHARDS
@@ -357,8 +360,11 @@ public record Metadata(
 
     /// The first replica sets of a placement.
     private static List<ReplicaSet> sets(PlacementClass of, Change.Formed formed, Partitioning dealt) {
-        int count =
-                Placement.bornCount(of, formed.initialCount() == 0 ? dealt : new Partitioning(formed.initialCount()));
+        int count = Placement.bornCount(
+                of,
+                formed.policy().initialCount() == 0
+                        ? dealt
+                        : new Partitioning(formed.policy().initialCount()));
         unless(
                 formed.replicas().size() == dealt.count(),
                 formed.replicas().size() + " replica sets for " + dealt.count() + " partitions");
@@ -578,8 +584,8 @@ public record Metadata(
     /// Appends the encoded metadata to a sink.
     public void encode(ByteSink sink) {
         boolean hasConditions = level >= FeatureLevel.REPAIR;
-        if (shards.count() > 1) {
-            sink.putByte(WITH_SHARDS);
+        if (shards.count() > 1 || level >= FeatureLevel.GATHERING) {
+            sink.putByte(level >= FeatureLevel.GATHERING ? WITH_GATHERING : WITH_SHARDS);
             shards.encode(sink);
         } else {
             sink.putByte(hasConditions ? WITH_CONDITIONS : level >= FeatureLevel.MOVES ? WITH_SPANS : VERSION);
@@ -589,7 +595,7 @@ public record Metadata(
         sink.putVarint(partitioning.count());
         members.encode(sink, hasConditions);
         tables.encode(sink);
-        placements.encode(sink, level >= FeatureLevel.MOVES);
+        placements.encode(sink, level);
         // Written only if needed. An older program, which would ignore the level, cannot belong to a cluster that has
         // one.
         if (level > FeatureLevel.FIRST) sink.putVarint(level);
@@ -610,7 +616,7 @@ public record Metadata(
     /// @throws MalformedException if the bytes are not metadata, or have an unknown version
     public static Metadata decode(ByteSource source) {
         int version = source.getByte();
-        if (version < VERSION || version > WITH_SHARDS)
+        if (version < VERSION || version > WITH_GATHERING)
             throw new MalformedException("metadata of unknown version " + version);
         try {
             Shards shards = version >= WITH_SHARDS ? Shards.decode(source) : Shards.ONE;
@@ -619,7 +625,9 @@ public record Metadata(
             var partitioning = new Partitioning(Fields.smallNumber(source));
             Members members = Members.decode(source, version >= WITH_CONDITIONS);
             Tables tables = Tables.decode(source);
-            Placements placements = Placements.decode(source, version >= WITH_SPANS);
+            int earlier = version >= WITH_SPANS ? FeatureLevel.MOVES : FeatureLevel.FIRST;
+            Placements placements =
+                    Placements.decode(source, version >= WITH_GATHERING ? FeatureLevel.GATHERING : earlier);
             int level = source.remaining() > 0 ? Fields.smallNumber(source) : FeatureLevel.FIRST;
             if (level >= FeatureLevel.ONE_REDIS) members = members.ordering(source.getOneOf(PipelineOrder.values()));
             LeaderlessPlacements leaderless = source.remaining() > 0

@@ -1,10 +1,12 @@
 package io.quorate.core.control;
 
+import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import java.util.Objects;
 import java.util.Optional;
 
 /// One attempt to move keys between two partitions. It takes effect by [Change.SpanMoved], and only if neither
@@ -12,11 +14,15 @@ import java.util.Optional;
 /// it stays false, and every later leader of either partition knows the outcome.
 ///
 /// @param id random, not 0
-/// @param table the table that moves to another placement; empty for a split or a merge, which move all tables
+/// @param table the table that moves to another placement; empty for a split or a merge, which move all tables; or
+///     [#GATHERING]
 /// @param tablesIndex see [Tables#index()]
 /// @param keptUntilMillis for the bound of a split: see [Spans.Share#keptUntilMillis]
 public record Move(
         long id, End source, End target, KeySpan span, String table, long tablesIndex, long keptUntilMillis) {
+    /// Stands for the table of a move that gathers or releases keys of all tables. No table has this name.
+    public static final String GATHERING = ":";
+
     /// A partition as it was when the move began.
     ///
     /// @param version see [Spans.Share#version]
@@ -54,9 +60,29 @@ public record Move(
                 && target.isUnchanged(metadata, rules);
     }
 
+    public boolean isOfGathering() {
+        return table.equals(GATHERING);
+    }
+
+    /// True if keys of one table move to another placement.
+    public boolean isRelocation() {
+        return !table.isEmpty() && !isOfGathering();
+    }
+
+    /// The keys of the span that belong in the target afterwards, by the metadata with which the move begins.
+    public GatheredKeys.Side side(Placements placements) {
+        GatheredKeys keys = Objects.requireNonNull(placements.byId().get(target.partition.placement()))
+                .spans()
+                .gathered();
+        if (isOfGathering()) return new GatheredKeys.Side(keys.reaching(span.endSlot()), keys.isGrowing());
+        return new GatheredKeys.Side(keys, placements.isCommon(isRelocation() ? target.partition : source.partition));
+    }
+
     /// True if a range moves into its neighbour.
     public boolean isMerge(Metadata metadata) {
-        return table.isEmpty() && metadata.placements().spanOf(target.partition).isPresent();
+        return table.isEmpty()
+                && target.partition.isRanged()
+                && metadata.placements().spanOf(target.partition).isPresent();
     }
 
     public void encode(ByteSink sink) {

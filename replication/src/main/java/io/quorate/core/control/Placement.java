@@ -1,9 +1,14 @@
 package io.quorate.core.control;
 
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.partition.HashSlot;
+import io.quorate.core.partition.KeySpan;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.table.Division;
+import io.quorate.core.table.LoadReport;
 import io.quorate.core.table.PlacementClass;
+import io.quorate.core.table.Spreading;
 import io.quorate.core.table.Table;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -46,7 +51,21 @@ public record Placement(int id, PlacementClass of, List<PartitionState> partitio
     }
 
     Placement with(int number, Spans.Share share) {
-        return new Placement(id, of, partitions, spans.with(number, share));
+        return with(spans.with(number, share));
+    }
+
+    Placement with(Spans changed) {
+        return new Placement(id, of, partitions, changed);
+    }
+
+    /// The reason why a partition is too large, if this placement has begun whole; empty if it is not.
+    public Optional<Spreading> whyTooLarge(KeySpan span, LoadReport.Led figures, Members members) {
+        long weight = figures.bytes() + Spreading.KEY_WEIGHT * figures.keyCount();
+        if (weight <= Spreading.SHARED_WEIGHT) return Optional.empty();
+        if (weight > Spreading.LARGE_WEIGHT) return Optional.of(Spreading.BY_SIZE);
+        int count = members.takingPart().size();
+        return Optional.of(Spreading.FOR_NODES)
+                .filter(_ -> count > of.n() && span.slotCount() * count > HashSlot.COUNT);
     }
 
     /// The same placement with one more partition, which owns nothing yet.
@@ -60,17 +79,21 @@ public record Placement(int id, PlacementClass of, List<PartitionState> partitio
                 spans.with(partitions.size(), Spans.Share.of(Optional.empty()).pinnedTo(pins)));
     }
 
-    void encode(ByteSink sink, boolean hasSpans) {
+    void encode(ByteSink sink, int level) {
         sink.putVarint(id);
         Table.encode(of, sink);
         Fields.put(sink, partitions, PartitionState::encode);
-        if (hasSpans) spans.encode(sink);
+        if (level >= FeatureLevel.MOVES) spans.encode(sink, level);
     }
 
-    static Placement decode(ByteSource source, boolean hasSpans) {
+    static Placement decode(ByteSource source, int level) {
         int id = Fields.smallNumber(source);
         PlacementClass of = Table.decodePlacement(source);
         List<PartitionState> partitions = Fields.list(source, PARTITION_BYTES_MIN, PartitionState::decode);
-        return new Placement(id, of, partitions, hasSpans ? Spans.decode(source) : Spans.equal(partitions.size()));
+        return new Placement(
+                id,
+                of,
+                partitions,
+                level >= FeatureLevel.MOVES ? Spans.decode(source, level) : Spans.equal(partitions.size()));
     }
 }

@@ -2,6 +2,8 @@ package io.quorate.core.control;
 
 import static io.quorate.core.control.RefusedException.unless;
 
+import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.partition.GatherMode;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.table.PlacementClass;
@@ -28,8 +30,7 @@ import java.util.stream.Stream;
 ///     [PartitionId#WHOLE_MIN] if its only partition has all slots.
 /// @param byId the placements by number
 /// @param rangedCount number of placements of range tables that there ever were; they are not among those of `lastId`
-/// @param initialCount number of partitions with which a placement by hash begins; 0 for that of the cluster
-public record Placements(int lastId, SortedMap<Integer, Placement> byId, int rangedCount, int initialCount) {
+public record Placements(int lastId, SortedMap<Integer, Placement> byId, int rangedCount, LayoutPolicy policy) {
     static final Placements NONE = new Placements(0, Collections.emptySortedMap());
 
     public Placements {
@@ -41,22 +42,32 @@ public record Placements(int lastId, SortedMap<Integer, Placement> byId, int ran
 
     /// Placements without range tables.
     public Placements(int lastId, SortedMap<Integer, Placement> byId) {
-        this(lastId, byId, 0, 0);
+        this(lastId, byId, 0, LayoutPolicy.SPREAD);
     }
 
     private Placements with(SortedMap<Integer, Placement> changed) {
-        return new Placements(lastId, changed, rangedCount, initialCount);
+        return new Placements(lastId, changed, rangedCount, policy);
     }
 
     Placements with(Placement changed) {
         return with(Sorted.with(byId, changed.id(), changed));
     }
 
+    Placements with(GatherMode mode) {
+        return new Placements(lastId, byId, rangedCount, policy.with(mode));
+    }
+
+    /// True for the common partition of a placement.
+    public boolean isCommon(PartitionId id) {
+        Placement placement = byId.get(id.placement());
+        return placement != null && placement.spans().common() == id.number();
+    }
+
     /// The division with which a placement by hash begins.
     ///
     /// @param usual that of the cluster
     public Partitioning initial(Partitioning usual) {
-        return initialCount == 0 ? usual : new Partitioning(initialCount);
+        return policy.initialCount() == 0 ? usual : new Partitioning(policy.initialCount());
     }
 
     /// The place of a placement in the order of their creation, from 1.
@@ -133,10 +144,13 @@ public record Placements(int lastId, SortedMap<Integer, Placement> byId, int ran
         List<PartitionState> partitions =
                 sets.stream().map(set -> PartitionState.born(generation, set)).toList();
         int id = nextId(wanted);
-        SortedMap<Integer, Placement> more = Sorted.with(byId, id, new Placement(id, wanted, partitions));
+        SortedMap<Integer, Placement> more = Sorted.with(
+                byId,
+                id,
+                new Placement(id, wanted, partitions, Spans.equal(count).with(policy.firstOf(wanted))));
         return wanted.isRanged()
-                ? new Placements(lastId, more, rangedCount + 1, initialCount)
-                : new Placements(lastId + 1, more, rangedCount, initialCount);
+                ? new Placements(lastId, more, rangedCount + 1, policy)
+                : new Placements(lastId + 1, more, rangedCount, policy);
     }
 
     /// False once all numbers for placements of a kind are used up.
@@ -237,21 +251,20 @@ public record Placements(int lastId, SortedMap<Integer, Placement> byId, int ran
         return with(Objects.requireNonNull(byId.get(id.placement())).with(id.number(), change.apply(share)));
     }
 
-    void encode(ByteSink sink, boolean hasSpans) {
+    void encode(ByteSink sink, int level) {
         sink.putVarint(lastId);
-        Fields.put(sink, byId.values(), (placement, to) -> placement.encode(to, hasSpans));
-        if (!hasSpans) return;
+        Fields.put(sink, byId.values(), (placement, to) -> placement.encode(to, level));
+        if (level < FeatureLevel.MOVES) return;
         sink.putVarint(rangedCount);
-        sink.putVarint(initialCount);
+        policy.encode(sink, level);
     }
 
-    static Placements decode(ByteSource source, boolean hasSpans) {
+    static Placements decode(ByteSource source, int level) {
         int lastId = Fields.smallNumber(source);
         SortedMap<Integer, Placement> byId = new TreeMap<>();
-        for (Placement each : Fields.list(source, 4, from -> Placement.decode(from, hasSpans)))
-            byId.put(each.id(), each);
-        return hasSpans
-                ? new Placements(lastId, byId, Fields.smallNumber(source), Fields.smallNumber(source))
+        for (Placement each : Fields.list(source, 4, from -> Placement.decode(from, level))) byId.put(each.id(), each);
+        return level >= FeatureLevel.MOVES
+                ? new Placements(lastId, byId, Fields.smallNumber(source), LayoutPolicy.decode(source, level))
                 : new Placements(lastId, byId);
     }
 }

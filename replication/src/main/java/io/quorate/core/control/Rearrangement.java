@@ -2,6 +2,7 @@ package io.quorate.core.control;
 
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.partition.GatherMode;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.PlacementClass;
@@ -53,6 +54,9 @@ public sealed interface Rearrangement {
     /// Sets the order of pipelines.
     record OrderPipelines(PipelineOrder order) implements Rearrangement {}
 
+    /// Sets whether the cluster gathers keys by itself.
+    record Gather(GatherMode mode) implements Rearrangement {}
+
     /// The judgement on a request.
     sealed interface Answer {
         /// Make this change.
@@ -81,6 +85,7 @@ public sealed interface Rearrangement {
                 case Maintain(String node, boolean isOn) -> maintain(metadata, named(metadata, node), isOn);
                 case RepairAfter(long millis) -> repairAfter(metadata, millis);
                 case OrderPipelines(PipelineOrder order) -> orderPipelines(metadata, order);
+                case Gather(GatherMode mode) -> gather(metadata, mode);
                 case Remove(String node) -> remove(metadata, named(metadata, node), isAlive);
                 case GiveUp(String node, Optional<String> by) ->
                     giveUp(metadata, named(metadata, node), by.map(name -> named(metadata, name)), isAlive);
@@ -131,6 +136,12 @@ public sealed interface Rearrangement {
         if (metadata.members().pipelineOrder() == order) return new Answer.Begun("OK");
         unlessRaised(metadata, FeatureLevel.ONE_REDIS);
         return new Answer.Make(new Change.PipelineOrderSet(order), "OK");
+    }
+
+    private static Answer gather(Metadata metadata, GatherMode mode) {
+        if (metadata.placements().policy().gather() == mode) return new Answer.Begun("OK");
+        unlessRaised(metadata, FeatureLevel.GATHERING);
+        return new Answer.Make(new Change.GatherModeSet(mode), "OK");
     }
 
     private static void unlessRaised(Metadata metadata, int level) {

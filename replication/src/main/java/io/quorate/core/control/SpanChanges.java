@@ -37,10 +37,12 @@ final class SpanChanges {
         Placements placements = now.placements()
                 .reshared(source, share -> share.at(now.index() + 1, move.id()))
                 .reshared(target, share -> share.at(now.index() + 1, move.id()));
-        if (!move.table().isEmpty()) return placements;
+        if (move.isRelocation()) return placements;
         unless(
                 source.placement() == target.placement() && !source.equals(target),
                 "a split or a merge stays in its placement");
+        if (move.isOfGathering()) return LayoutChanges.moved(placements, move);
+        if (placements.isCommon(source)) return LayoutChanges.handedOn(placements, move);
         KeySpan had = placements.spanOf(source).orElseThrow(() -> new RefusedException(source + " owns nothing"));
         Optional<KeySpan> rest = had.without(move.span());
         unless(rest.isPresent() || had.equals(move.span()), "the keys are no end of the span of " + source);
@@ -65,16 +67,19 @@ final class SpanChanges {
 
     /// The tables after a move.
     static Tables movedTables(Metadata now, Move move) {
-        if (move.table().isEmpty()) return now.tables();
+        if (!move.isRelocation()) return now.tables();
         PartitionId source = move.source().partition();
         TableEntry entry = now.tables()
                 .find(move.table())
                 .filter(TableEntry::isRelocating)
                 .orElseThrow(() -> new RefusedException("table " + move.table() + " does not relocate"));
-        Optional<KeySpan> rest = now.placements().spanOf(source).flatMap(span -> entry.restOf(source.number(), span));
+        boolean areGathered = now.placements().isCommon(move.target().partition());
+        Optional<TableEntry.Rest> rest = entry.restOf(source, now.placements());
         unless(
-                rest.filter(its -> its.firstSlot() == move.span().firstSlot()).isPresent(),
+                rest.filter(its -> its.areGathered() == areGathered
+                                && its.span().firstSlot() == move.span().firstSlot())
+                        .isPresent(),
                 "these slots are not the next of " + source);
-        return now.tables().with(entry.with(source.number(), move.span().endSlot()));
+        return now.tables().with(entry.with(source.number(), move.span().endSlot(), areGathered));
     }
 }

@@ -1,7 +1,10 @@
 package io.quorate.core.control;
 
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.KeySpan;
+import io.quorate.core.table.Spreading;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
@@ -9,10 +12,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The keys that each partition of a placement owns. The spans cover all keys, and none overlap.
+///
+/// A placement by hash may also have a **common partition**, which owns its [GatheredKeys] in place of the owners of
+/// their slots. Its span has all slots.
 public final class Spans {
+    /// The number of the common partition while there is none.
+    public static final int NO_COMMON = -1;
+
     /// The share of one partition.
     ///
     /// @param span empty for a partition that is new, or was merged into its neighbour; a later split uses it
@@ -64,6 +74,9 @@ public final class Spans {
 
     private final int bornCount;
     private final List<Share> shares;
+    private final Spreading spreading;
+    private final GatheredKeys gathered;
+    private final int common;
 
     /// Made at the first lookup: most nodes apply many changes between two. The shards of a node share it.
     private volatile @Nullable List<Owner> owners;
@@ -72,6 +85,14 @@ public final class Spans {
     private volatile int @Nullable [] bySlot;
 
     private Spans(int bornCount, List<Share> shares) {
+        this(bornCount, shares, Spreading.FROM_BIRTH, GatheredKeys.NONE, NO_COMMON);
+    }
+
+    private Spans(int bornCount, List<Share> shares, Spreading spreading, GatheredKeys gathered, int common) {
+        if (common >= shares.size()) throw new IllegalArgumentException("common partition " + common);
+        this.spreading = spreading;
+        this.gathered = gathered;
+        this.common = common;
         this.bornCount = bornCount;
         this.shares = List.copyOf(shares);
     }
@@ -95,14 +116,34 @@ public final class Spans {
         return shares;
     }
 
-    /// The partitions that own keys, in the order of their spans.
+    public Spreading spreading() {
+        return spreading;
+    }
+
+    public GatheredKeys gathered() {
+        return gathered;
+    }
+
+    /// The number of the common partition, or [#NO_COMMON].
+    public int common() {
+        return common;
+    }
+
+    /// The [#owners], and then the common partition if there is one.
+    public List<Owner> ownersWithCommon() {
+        if (common == NO_COMMON) return owners();
+        return Stream.concat(owners().stream(), Stream.of(new Owner(common, KeySpan.ALL)))
+                .toList();
+    }
+
+    /// The partitions that own keys by their spans, in that order.
     public List<Owner> owners() {
         List<Owner> known = owners;
         if (known != null) return known;
         List<Owner> all = new ArrayList<>();
         for (int number = 0; number < shares.size(); number++) {
             Optional<KeySpan> span = shares.get(number).span();
-            if (span.isPresent()) all.add(new Owner(number, span.get()));
+            if (span.isPresent() && number != common) all.add(new Owner(number, span.get()));
         }
         all.sort(Comparator.comparing(Owner::span, KeySpan.ORDER));
         known = List.copyOf(all);
@@ -164,21 +205,51 @@ public final class Spans {
         var changed = new ArrayList<>(shares);
         if (number == changed.size()) changed.add(share);
         else changed.set(number, share);
-        return new Spans(bornCount, changed);
+        return new Spans(bornCount, changed, spreading, gathered, common);
     }
 
-    void encode(ByteSink sink) {
+    Spans with(Spreading stage) {
+        return new Spans(bornCount, shares, stage, gathered, common);
+    }
+
+    /// The same spans with other gathered keys, or with another common partition.
+    Spans with(GatheredKeys keys, int number) {
+        var changed = new ArrayList<>(shares);
+        if (common != NO_COMMON) changed.set(common, shares.get(common).owning(Optional.empty(), 0));
+        if (number != NO_COMMON) changed.set(number, shares.get(number).owning(Optional.of(KeySpan.ALL), 0));
+        return new Spans(bornCount, changed, spreading, keys, number);
+    }
+
+    void encode(ByteSink sink, int level) {
         sink.putVarint(bornCount);
         Fields.put(sink, shares, Share::encode);
+        if (level < FeatureLevel.GATHERING) return;
+        sink.putText(spreading.name());
+        gathered.encode(sink);
+        sink.putVarint(common + 1L);
     }
 
-    static Spans decode(ByteSource source) {
-        return new Spans(Fields.smallNumber(source), Fields.list(source, Long.BYTES, Share::decode));
+    static Spans decode(ByteSource source, int level) {
+        int bornCount = Fields.smallNumber(source);
+        List<Share> shares = Fields.list(source, Long.BYTES, Share::decode);
+        if (level < FeatureLevel.GATHERING) return new Spans(bornCount, shares);
+        return new Spans(
+                bornCount,
+                shares,
+                source.getOneOf(Spreading.values()),
+                GatheredKeys.decode(source),
+                Fields.smallNumber(source) - 1);
     }
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return this == other || other instanceof Spans its && bornCount == its.bornCount && shares.equals(its.shares);
+        return this == other
+                || other instanceof Spans its
+                        && bornCount == its.bornCount
+                        && shares.equals(its.shares)
+                        && spreading == its.spreading
+                        && gathered.equals(its.gathered)
+                        && common == its.common;
     }
 
     @Override
@@ -188,6 +259,6 @@ public final class Spans {
 
     @Override
     public String toString() {
-        return owners().toString();
+        return owners() + (gathered.isEmpty() ? "" : ", " + gathered + " in " + common);
     }
 }

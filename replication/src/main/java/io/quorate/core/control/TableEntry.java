@@ -1,5 +1,6 @@
 package io.quorate.core.control;
 
+import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Table;
@@ -22,7 +23,7 @@ import java.util.TreeSet;
 /// @param phase decides which table the keys belong to
 /// @param open partitions that have not closed, and may still behave as before; empty if the table is open
 /// @param moved while the table relocates: for each old partition that has begun, the slot up to which its keys have
-///     left
+///     left. The keys that the new placement gathers leave in a second pass, whose slots count from 16,384
 public record TableEntry(
         Table table,
         Optional<Table> former,
@@ -89,20 +90,42 @@ public record TableEntry(
     }
 
     /// The entry after more keys of an old partition have left.
-    TableEntry with(int number, int endSlot) {
-        return new TableEntry(table, former, version, wish, phase, open, Sorted.with(moved, number, endSlot));
+    TableEntry with(int number, int endSlot, boolean areGathered) {
+        return new TableEntry(
+                table, former, version, wish, phase, open, Sorted.with(moved, number, placeOf(endSlot, areGathered)));
+    }
+
+    private static int placeOf(int slot, boolean isGathered) {
+        return isGathered ? HashSlot.COUNT + slot : slot;
+    }
+
+    /// True if a key has left its old partition.
+    ///
+    /// @param isGathered whether the new placement gathers it
+    public boolean hasLeft(int number, int slot, boolean isGathered) {
+        return placeOf(slot, isGathered) < moved.getOrDefault(number, 0);
     }
 
     public boolean isRelocating() {
         return phase == Phase.RELOCATING;
     }
 
-    /// The keys of a relocating table that an old partition still has; empty if all have left.
+    /// The keys that are left of one pass over an old partition.
     ///
-    /// @param span that of the partition
-    public Optional<KeySpan> restOf(int number, KeySpan span) {
-        int next = moved.getOrDefault(number, span.firstSlot());
-        return next < span.endSlot() ? Optional.of(span.inSlots(next, span.endSlot())) : Optional.empty();
+    /// @param areGathered whether they go to the common partition of the new placement
+    public record Rest(KeySpan span, boolean areGathered) {}
+
+    /// The keys that leave an old partition next; empty if all have left, or the table does not relocate.
+    public Optional<Rest> restOf(PartitionId old, Placements placements) {
+        KeySpan span = placements.spanOf(old).orElse(null);
+        if (span == null || !isRelocating()) return Optional.empty();
+        int next = moved.getOrDefault(old.number(), span.firstSlot());
+        if (next < span.endSlot()) return Optional.of(new Rest(span.inSlots(next, span.endSlot()), false));
+        int again = Math.max(span.firstSlot(), next - HashSlot.COUNT);
+        return placements
+                .of(table.placement())
+                .filter(target -> target.spans().common() != Spans.NO_COMMON && again < span.endSlot())
+                .map(_ -> new Rest(span.inSlots(again, span.endSlot()), true));
     }
 
     /// True if the partitions of a placement class hold the table's keys, or will hold them.

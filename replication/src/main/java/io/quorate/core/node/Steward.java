@@ -381,7 +381,9 @@ final class Steward implements ClusterSight {
     /// Takes the difference between two versions of the metadata.
     void carryOut(Metadata before, Metadata after) {
         boolean hasOtherMembers = !before.members().equals(after.members());
-        if (after.index() != before.index() + 1 || hasOtherMembers) membersIndex = after.index();
+        boolean hasOtherPolicy =
+                !after.placements().policy().equals(before.placements().policy());
+        if (after.index() != before.index() + 1 || hasOtherMembers || hasOtherPolicy) membersIndex = after.index();
         if (before.level() != after.level() || hasOtherMembers) measureDistances();
         loop.changed(before, after);
         if (hasOtherMembers) meet(after.members().present());

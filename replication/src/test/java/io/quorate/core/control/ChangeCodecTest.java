@@ -10,11 +10,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.partition.GatherMode;
 import io.quorate.core.partition.KeySpan;
+import io.quorate.core.partition.PrefixSet;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Preset;
+import io.quorate.core.table.Spreading;
 import io.quorate.core.table.TableOptions;
 import io.quorate.core.table.Zones;
 import io.quorate.core.wire.ByteSink;
@@ -94,6 +97,9 @@ class ChangeCodecTest {
                 new Change.Reborn(newcomer(4), node(1)),
                 new Change.RepairTimeSet(600_000),
                 new Change.PipelineOrderSet(PipelineOrder.KEY),
+                new Change.GatherModeSet(GatherMode.AUTO),
+                new Change.Gathered(3, 7, PrefixSet.NONE.with(List.of("bull:", "\u00ff"), GatherMode.MANUAL)),
+                new Change.PlacementSpread(3, Spreading.BY_LOAD),
                 new Change.HandedOver(new PartitionId(PartitionId.LEADERLESS_MIN, 1), 7, node(1)),
                 new Change.ShardsRaised(4),
                 new Change.Raised(3));

@@ -95,6 +95,7 @@ final class MetadataJudge {
             case Change.SeatFilled fill -> filled(fill, before, after);
             case Change.LeaderlessPlaced _,
                     Change.OfMoves _,
+                    Change.OfLayout _,
                     Change.TableOccupied _,
                     Change.Admitted _,
                     Change.Replaced _,

@@ -3,7 +3,9 @@ package io.quorate.core.control;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.partition.GatherMode;
 import io.quorate.core.partition.KeySpan;
+import io.quorate.core.partition.PrefixSet;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Conflict;
@@ -15,6 +17,7 @@ import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.ReadLevel;
 import io.quorate.core.table.Replication;
+import io.quorate.core.table.Spreading;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.Zones;
 import io.quorate.core.time.HybridTime;
@@ -148,6 +151,20 @@ final class MetadataStorm {
                     newcomer(new ProcessId(node, FeatureLevel.ONE_REDIS)).running(4)));
         apply(new Change.Raised(FeatureLevel.ONE_REDIS));
         apply(new Change.PipelineOrderSet(PipelineOrder.CONNECTION));
+        changeLayout();
+        for (NodeId node : metadata.members().byId().keySet())
+            apply(new Change.Started(
+                    newcomer(new ProcessId(node, FeatureLevel.GATHERING)).running(4)));
+        apply(new Change.Raised(FeatureLevel.GATHERING));
+        changeLayout();
+    }
+
+    private void changeLayout() {
+        apply(new Change.GatherModeSet(GatherMode.AUTO));
+        for (int id : metadata.placements().byId().keySet()) {
+            apply(new Change.Gathered(id, 0, PrefixSet.NONE.with(List.of("q"), GatherMode.AUTO)));
+            apply(new Change.PlacementSpread(id, Spreading.BY_LOAD));
+        }
     }
 
     /// Restarts the nodes with more shards, and asks for numbers that not all of them may run.

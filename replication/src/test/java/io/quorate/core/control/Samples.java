@@ -14,7 +14,7 @@ final class Samples {
     private Samples() {}
 
     static Class<?>[] kindsOfChange() {
-        return Stream.of(Change.class, Change.OfMoves.class, Change.OfRepair.class)
+        return Stream.of(Change.class, Change.OfMoves.class, Change.OfRepair.class, Change.OfLayout.class)
                 .flatMap(kind -> Stream.of(kind.getPermittedSubclasses()))
                 .filter(Class::isRecord)
                 .toArray(Class<?>[]::new);

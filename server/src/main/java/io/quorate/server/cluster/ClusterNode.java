@@ -28,6 +28,7 @@ import io.quorate.core.node.admin.MemberRequests;
 import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.node.metadata.NodeSetup;
+import io.quorate.core.partition.GatherMode;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.route.RouteConfig;
 import io.quorate.core.rule.Rules;
@@ -272,6 +273,11 @@ public final class ClusterNode implements PeerListener, Membership {
     /// The alarms about members. Any thread may call.
     public List<String> memberAlarms() {
         return healthWatch.alarms();
+    }
+
+    @Override
+    public GatherMode gatherMode() {
+        return node.metadata().placements().policy().gather();
     }
 
     @Override

@@ -127,7 +127,9 @@ public final class ClusterView {
     private Map<String, Object> partition(PartitionId id, PartitionState state) {
         Map<String, Object> its = new LinkedHashMap<>();
         its.put("partition", id.toString());
-        Optional<KeySpan> span = metadata.placements().spanOf(id);
+        Optional<KeySpan> span = metadata.placements()
+                .spanOf(id)
+                .filter(_ -> !metadata.placements().isCommon(id));
         its.put("first-slot", span.map(KeySpan::firstSlot).orElse(0));
         its.put("slot-count", span.map(KeySpan::slotCount).orElse(0));
         its.put("shard", metadata.shardOf(id));

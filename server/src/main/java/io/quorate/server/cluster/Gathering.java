@@ -4,6 +4,7 @@ import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.core.control.Arrival;
 import io.quorate.core.control.ArrivalMessage;
 import io.quorate.core.control.Introduction;
+import io.quorate.core.control.LayoutPolicy;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.Standing;
 import io.quorate.core.identity.NodeId;
@@ -57,7 +58,7 @@ public final class Gathering implements PeerListener {
             Newcomer newcomer,
             List<Endpoint> list,
             Division division,
-            Partitioning initial,
+            LayoutPolicy initial,
             Optional<List<Table>> tables,
             Owner owner) {
         this.network = network;

@@ -17,7 +17,6 @@ import io.quorate.core.command.Secrets;
 import io.quorate.core.command.table.TableCommands;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.node.admin.MemberRequests;
-import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.ConfigurationException;
@@ -98,10 +97,9 @@ final class ConfigCommands {
         Configuration own = events.set(
                 new MaxMemory(host).into(host.configuration()),
                 host.clients().exchange().events());
-        return host.membership()
-                .map(cluster -> own.with(Keys.REPAIR_AFTER, cluster.repairAfter())
-                        .with(Keys.PIPELINE_ORDER, host.tables().setting().pipelineOrder()))
-                .orElse(own);
+        if (host.membership().isEmpty()) return own;
+        for (ClusterSetting<?> setting : ClusterSetting.ALL) own = setting.into(own, host);
+        return own.with(Keys.REPAIR_AFTER, host.membership().get().repairAfter());
     }
 
     private Reply get(Execution execution) {
@@ -158,15 +156,15 @@ final class ConfigCommands {
             if (!silence.equals(cluster.repairAfter()))
                 throw failed(Keys.REPAIR_AFTER.name(), "changes the whole cluster, and so must be set alone");
         }
-        if (cluster != null && values.containsKey(Keys.PIPELINE_ORDER.name())) {
-            PipelineOrder order = result.get(Keys.PIPELINE_ORDER);
+        for (ClusterSetting<?> setting : ClusterSetting.ALL) {
+            if (cluster == null || !values.containsKey(setting.key().name())) continue;
             if (values.size() == 1 && execution.isAlone())
-                return rearrange(execution, cluster, new Rearrangement.OrderPipelines(order), () -> {
+                return rearrange(execution, cluster, setting.wishOf(result), () -> {
                     host.configure(before, result);
-                    host.changedKeys().add(Keys.PIPELINE_ORDER);
+                    host.changedKeys().add(setting.key());
                 });
-            if (order != host.tables().setting().pipelineOrder())
-                throw failed(Keys.PIPELINE_ORDER.name(), "changes the whole cluster, and so must be set alone");
+            if (!result.get(setting.key()).equals(setting.current().apply(host)))
+                throw failed(setting.key().name(), "changes the whole cluster, and so must be set alone");
         }
         Predicate<Key<?>> isNamed = key -> values.containsKey(key.name());
         var memory = new MaxMemory(host);

@@ -5,6 +5,7 @@ import io.quorate.core.control.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.membership.PeerClocks;
 import io.quorate.core.node.admin.MemberRequests;
+import io.quorate.core.partition.GatherMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -34,6 +35,9 @@ public interface Membership {
 
     /// The `repair-after` that holds; zero for never.
     Duration repairAfter();
+
+    /// The `gather` that holds.
+    GatherMode gatherMode();
 
     /// Changes the members or their settings, or rewinds the time.
     ///

@@ -221,7 +221,7 @@ public final class Configuration {
                     + " (must be loopback, such as 127.0.0.1, as long as no password is set; set requirepass, or start"
                     + " with --no-protected-mode to let everybody who reaches the port read and write)");
         }
-        if (Long.bitCount(get(Keys.INITIAL_PARTITIONS)) != 1) {
+        if (Long.bitCount(get(Keys.INITIAL_PARTITIONS)) > 1) {
             throw new ConfigurationException(
                     "initial-partitions: " + get(Keys.INITIAL_PARTITIONS) + " (must be a power of two)");
         }

@@ -3,6 +3,7 @@ package io.quorate.server.config;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.membership.Membership;
 import io.quorate.core.node.Health;
+import io.quorate.core.partition.GatherMode;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.table.Capacity;
 import io.quorate.core.table.Division;
@@ -67,9 +68,9 @@ public final class Keys {
         0: `join` lists each node, or this node only joins.\
         """);
     public static final Key<Division> PARTITION = fixed("partition", new Choice<>(Division.class), Division.HASH, """
-        Where the keys of the table `default` lie in a cluster that this node forms. `hash`: in many partitions, \
-        which the nodes share. `one`: in one partition, so that no request pays for a transaction over several; one \
-        node then carries out all writes. `range` is for other tables only. The same on all nodes of `join`.\
+        Where the keys of the table `default` lie in a cluster that this node forms. Unless it is set, they begin in one \
+        partition, which [splits when that pays](../guides/partitions.md). `hash`: in 64 partitions from the start. \
+        `one`: in one partition for ever. `range` is for other tables only. The same on all nodes of `join`.\
         """);
     public static final Key<Long> SHARDS = fixed("shards", new Count(0, ShardId.COUNT_MAX), 0L, """
         Least number of [shards](../operate/cores.md), each with a thread of its own. 0: as many as the node's cluster has; \
@@ -84,9 +85,15 @@ public final class Keys {
         As in Redis: above 1, one less than this number of [threads](../operate/cores.md#a-single-node) serve clients' \
         sockets, TLS and parsing. Unless it is set, a single node takes half its cores, at most 8.\
         """);
-    public static final Key<Long> INITIAL_PARTITIONS = fixed("initial-partitions", new Count(1, 16_384), 64L, """
+    public static final Key<Long> INITIAL_PARTITIONS = fixed("initial-partitions", new Count(0, 16_384), 0L, """
         Number of partitions with which tables by hash begin in a cluster that this node forms: a power of two, \
-        the same on all nodes of `join`. They [split](../guides/partitions.md) as data and nodes grow.\
+        the same on all nodes of `join`. They split early as data and nodes grow. 0: they \
+        [begin whole](../guides/partitions.md), unless `partition` is set to `hash`.\
+        """);
+    public static final Key<GatherMode> GATHER = live("gather", new Choice<>(GatherMode.class), GatherMode.AUTO, """
+        Whether the whole cluster [gathers](../guides/partitions.md#gathered-keys) keys that are used together by \
+        itself, and moves their leader to their clients. An upgraded cluster has `manual`. A node that is given a value \
+        sets it at each start. A single node has all keys together.\
         """);
     public static final Key<Long> MOVE_RATE = live("move-rate", new Bytes(0, 1L << 40), 32 * MIB, """
         Most bytes a second that this node sends for [moves](../guides/partitions.md#moves): splits, merges, changed \

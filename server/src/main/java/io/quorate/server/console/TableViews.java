@@ -59,7 +59,7 @@ final class TableViews {
                 .map(part -> new Json()
                         .put("partition", part.name())
                         .put("first-slot", part.span().firstSlot())
-                        .put("last-slot", part.span().endSlot() - 1)
+                        .put("last-slot", part.lastSlot())
                         .put("from", bound(part.span().from()))
                         .put("to", bound(part.span().to()))
                         .put("leader", part.leader())

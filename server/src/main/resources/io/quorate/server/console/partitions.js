@@ -47,6 +47,7 @@ const chosenOf = all => all.find(part => part.partition === chosen) ?? hottest(a
 
 /** @param {Partition} part @param {Table} of */
 function keysOf(part, of) {
+  if (part['last-slot'] < 0) return 'gathered keys';
   if (!of.ranged) return `slots ${part['first-slot']}–${part['last-slot']}`;
   return [part.from === null ? 'first key' : literal(part.from), ' to ', part.to === null ? 'last key' : literal(part.to)];
 }
@@ -66,7 +67,7 @@ function map(all, of) {
   const values = all.map(part => valueOf(part) ?? 0);
   const highest = values.reduce((a, b) => Math.max(a, b), 0);
   const shown = chosenOf(all);
-  const cells = all.map(part => {
+  const cells = all.filter(part => part['last-slot'] >= 0).map(part => {
     const value = valueOf(part);
     return {
       name: part.partition, firstSlot: part['first-slot'], endSlot: part['last-slot'] + 1,

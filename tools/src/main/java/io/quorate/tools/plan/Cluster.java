@@ -108,7 +108,7 @@ record Cluster(Metadata metadata, Map<PartitionId, Double> bytes, List<NodeId> v
         int placement = metadata.placementOf(table).orElseThrow();
         IntStream numbers = table.quorum().isPresent()
                 ? IntStream.range(0, metadata.partitioning().count())
-                : metadata.placements().of(table.placement()).orElseThrow().spans().owners().stream()
+                : metadata.placements().of(table.placement()).orElseThrow().spans().ownersWithCommon().stream()
                         .mapToInt(Spans.Owner::number);
         return numbers.mapToObj(number -> new PartitionId(placement, number)).toList();
     }

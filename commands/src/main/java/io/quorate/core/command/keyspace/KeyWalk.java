@@ -84,8 +84,7 @@ public final class KeyWalk implements Course {
         long slot = Numbers.integer(argument, 0, argument.length);
         if (slot < 0 || slot >= HashSlot.COUNT) throw new Refusal("ERR Invalid slot");
         var only = new Layout.Area(0, (int) slot, 1);
-        List<Place> places = layout.areas().stream()
-                .filter(area -> area.has((int) slot))
+        List<Place> places = layout.areasOf((int) slot).stream()
                 .map(area -> new Place(area, only.start()))
                 .toList();
         return new KeyWalk(ALL, places, (int) slot, Pace.ROUNDS, finder);

@@ -96,7 +96,7 @@ record DistributionCommands(Supplier<TableCatalog> catalog, Function<String, Tab
                 Reply.bulk("min"), Reply.bulk(KeySpan.bytes(span.from().isEmpty() ? "-" : "[" + span.from())),
                 Reply.bulk("max"), Reply.bulk(KeySpan.bytes(span.to().isEmpty() ? "+" : "(" + span.to())),
                 Reply.bulk("first-slot"), Reply.integer(span.firstSlot()),
-                Reply.bulk("last-slot"), Reply.integer(span.endSlot() - 1L),
+                Reply.bulk("last-slot"), Reply.integer(part.lastSlot()),
                 Reply.bulk("leader"), part.leader().map(Reply::bulk).orElse(Reply.NULL),
                 Reply.bulk("replicas"),
                         Reply.array(part.replicas().stream().map(Reply::bulk).toList()),

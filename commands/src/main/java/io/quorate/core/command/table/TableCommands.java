@@ -99,9 +99,13 @@ public final class TableCommands {
         this.catalog = catalog;
     }
 
-    /// `TABLE`, `LOST` and `DISCARDED`.
+    /// `TABLE`, `GATHER`, `LOST` and `DISCARDED`.
     public List<Command> commands() {
-        return List.of(command(), lostCommand(), discardedCommand());
+        return List.of(
+                command(),
+                new GatherCommands(catalog, name -> find(name).table()).command(),
+                lostCommand(),
+                discardedCommand());
     }
 
     private Command lostCommand() {
@@ -412,16 +416,26 @@ public final class TableCommands {
                                                                 setting,
                                                                 measured.shownTo(isShown),
                                                                 view,
-                                                                regions))))));
+                                                                regions,
+                                                                isShown))))));
         return reply;
     }
 
     private Reply explanation(
-            Table table, TableSetting setting, Measured measured, Distribution.View view, Optional<Geography> regions) {
+            Table table,
+            TableSetting setting,
+            Measured measured,
+            Distribution.View view,
+            Optional<Geography> regions,
+            Predicate<byte[]> isShown) {
         List<String> lines = new ArrayList<>(TableExplanation.of(table, setting, measured));
         if (table.capacity().isBounded()) lines.add(table.capacity().explain(usedBytes.applyAsLong(table.name())));
         regions.ifPresent(its -> lines.addAll(new RegionExplanation(table, its).lines()));
         lines.addAll(SpreadAdvice.of(table, setting, view));
+        catalog.get()
+                .distribution()
+                .arrangementOf(table)
+                .ifPresent(its -> lines.addAll(its.lines(table, view.slotOwnerCount(), isShown)));
         List<String> names = catalog.get().tables().stream()
                 .map(listed -> listed.table().name())
                 .toList();

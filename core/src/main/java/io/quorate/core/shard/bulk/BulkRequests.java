@@ -9,6 +9,8 @@ import io.quorate.core.bulk.Token;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Attachments.Tag;
@@ -22,7 +24,7 @@ import io.quorate.core.table.Demand;
 /// A follower answers once it has applied the plan's position. Until then, and on a node without a copy, the request
 /// goes to the leader. The leader also confirms the end of a read: a follower may apply the deletions of a dropped
 /// table before it learns of the drop.
-public record BulkRequests(Partitions partitions, Pace pace) {
+public record BulkRequests(Partitions partitions, Pace pace, Rules rules) {
     /// Marks a connection that has sent a request of a bulk read.
     private static final Tag<Boolean> IS_READER = new Tag<>();
 
@@ -53,7 +55,7 @@ public record BulkRequests(Partitions partitions, Pace pace) {
         boolean isLeaderless = PartitionId.of(token.partition()).isLeaderless();
         int partition = page == null || page.isEnd() || isLeaderless
                 ? token.partition()
-                : Rest.of(page, known).partition();
+                : Rest.of(page, known, rules).partition();
         Target any = partitions.targetIn(partition, command);
         if (isLeaderless) {
             if (isPage) return any;
@@ -63,6 +65,8 @@ public record BulkRequests(Partitions partitions, Pace pace) {
         boolean hasApplied = token.hasCut()
                 ? SnapshotReads.hasView(any.partition(), token)
                 : partition != token.partition() || any.partition().log().settledOffset() >= token.position();
+        // The common partition may have had the keys all along, and the token has no position of it.
+        if (!token.hasCut() && known.isCommon(partition)) hasApplied = !rules.hold(Rule.GATHERED_PAGE_ASKS_LEADER);
         boolean mayBeStale = page != null && (token.isEventual() || hasApplied && !page.isEnd());
         // The leader's reply waits for a majority, whatever the tables ask for, so that a position is committed.
         Ack ack = token.isEventual() ? any.demand().ack() : Ack.MAJORITY;

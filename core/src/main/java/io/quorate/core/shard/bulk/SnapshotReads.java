@@ -74,6 +74,12 @@ public final class SnapshotReads implements Prefix {
         // The keys may have moved on since the cut.
         boolean isInside = MultiState.keysOf(request).stream()
                 .allMatch(key -> token.span().contains(key)
+                        && (token.side().has(key)
+                                || !token.side().isCommon()
+                                        && shard.partitions()
+                                                .tableOf(key)
+                                                .spread()
+                                                .isSalted())
                         && (shard.partitions().isAlone()
                                 || PartitionId.of(shard.partitions()
                                                         .targetOf(key)

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The size and the load of a partition while this node leads it.
@@ -128,6 +129,14 @@ public final class Gauge {
     /// The size of the keys and their values, estimated.
     public long bytes() {
         return Math.round(keyBytes * (double) partition.rows().keyCount());
+    }
+
+    /// The part of the [#bytes] that some keys have; all while there is no sample.
+    public long bytesOf(Predicate<byte[]> keys) {
+        long all = Sample.bytesOf(stored());
+        long own = Sample.bytesOf(
+                stored().stream().filter(entry -> keys.test(entry.key())).toList());
+        return all == 0 ? bytes() : Math.round((double) own / (double) all * (double) bytes());
     }
 
     /// Divides the [#bytes] among the prefixes of the keys: see [io.quorate.core.table.Distribution#weigh].

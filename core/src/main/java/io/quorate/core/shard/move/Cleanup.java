@@ -1,5 +1,6 @@
 package io.quorate.core.shard.move;
 
+import io.quorate.core.partition.KeySpan;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.Page;
@@ -25,17 +26,22 @@ final class Cleanup {
     private static final long PAUSE_NANOS_MAX = 100_000_000;
 
     private final Lead lead;
+    private final KeySpan slots;
     private final Runnable ended;
 
     /// The database whose heads are searched; the locks follow the last.
     private int database;
 
-    private RowKey from = Key.headsFrom(0, 0);
+    private RowKey from;
     private boolean hasDeleted;
     private Page page = new Page(List.of(), Optional.empty());
 
+    /// @param slots those with strays; empty if there are none
     /// @param ended runs when the partition is clean, or its rows cannot be read
-    Cleanup(Lead lead, Runnable ended) {
+    Cleanup(Lead lead, Optional<KeySpan> slots, Runnable ended) {
+        this.slots = slots.orElse(KeySpan.ALL);
+        database = slots.isPresent() ? 0 : RowKey.DATABASES_MAX;
+        from = start();
         this.lead = lead;
         this.ended = ended;
     }
@@ -56,6 +62,10 @@ final class Cleanup {
         lead.env().schedule(lead.node.bandwidth().restNanos(), this::goOn);
     }
 
+    private RowKey start() {
+        return isAtLocks() ? KeptRows.FROM : Key.headsOfSlot(database, slots.firstSlot());
+    }
+
     private boolean isAtLocks() {
         return database == RowKey.DATABASES_MAX;
     }
@@ -63,7 +73,7 @@ final class Cleanup {
     private @Nullable WriteSet record(Transaction transaction) {
         page = transaction.scan(new Scan(
                 from,
-                isAtLocks() ? KeptRows.END_OF_LOCKS : Key.headsFrom(database, Key.PLACES),
+                isAtLocks() ? KeptRows.END_OF_LOCKS : Key.headsOfSlot(database, slots.endSlot()),
                 PAGE_ROWS,
                 Scan.PREFIXES));
         var writes = new StrayWrites(transaction, lead.id.isRanged());
@@ -86,7 +96,7 @@ final class Cleanup {
             return;
         }
         if (page.next().isEmpty()) database++;
-        from = page.next().orElseGet(() -> isAtLocks() ? KeptRows.FROM : Key.headsFrom(database, 0));
+        from = page.next().orElseGet(this::start);
         // A page with deletions waits for its commit, so that they never run ahead of the followers.
         if (hasDeleted) lead.whenCommitted(_ -> rest(beganNanos));
         else

@@ -27,9 +27,13 @@ record Cut(KeySpan lower, KeySpan upper) {
         return Optional.of(new Cut(span.inSlots(span.firstSlot(), slot), span.inSlots(slot, span.endSlot())));
     }
 
+    static Optional<Cut> middle(KeySpan span) {
+        return before(span, span.firstSlot() + span.slotCount() / 2);
+    }
+
     /// The cut that divides a sample most evenly; empty if it leaves the smaller part less than a share.
     static Optional<Cut> even(KeySpan span, List<Sample.Entry> sample, boolean isRanged, double shareMin) {
-        Optional<Cut> middle = isRanged ? Optional.empty() : before(span, span.firstSlot() + span.slotCount() / 2);
+        Optional<Cut> middle = isRanged ? Optional.empty() : middle(span);
         // A sample of slots is coarse, and keys without hash tags are spread evenly.
         if (middle.filter(cut -> cut.smallerShare(sample) >= 1 / 3.0).isPresent()) return middle;
         Comparator<byte[]> order = isRanged ? Arrays::compareUnsigned : Comparator.comparingInt(HashSlot::of);

@@ -31,6 +31,15 @@ final class EmptyPartitions {
 
     private static final long PROPOSE_NANOS = 200_000_000;
 
+    /// The leader of a new partition.
+    enum Leader {
+        /// The ring's choice.
+        ANY,
+        THIS_NODE,
+        /// Partitions are dealt to the shards in turn, and each full round to the next member.
+        IN_TURN
+    }
+
     private final Lead lead;
 
     /// When each partition has last refused a split.
@@ -54,9 +63,7 @@ final class EmptyPartitions {
     }
 
     /// The partition to try; empty if there is none now.
-    ///
-    /// @param isPinnedHere whether a new one is to be led by this node
-    Optional<PartitionId> next(boolean isPinnedHere, NodeId self) {
+    Optional<PartitionId> next(Leader leader, NodeId self) {
         Metadata metadata = lead.metadata();
         Placement placement =
                 Objects.requireNonNull(metadata.placements().byId().get(lead.id.placement()));
@@ -83,7 +90,16 @@ final class EmptyPartitions {
                 && now - proposedNanos >= PROPOSE_NANOS
                 && placement.partitions().size() < HashSlot.COUNT) {
             proposedNanos = now;
-            add(metadata, placement, isPinnedHere ? List.of(self) : List.of());
+            List<Member> members = metadata.members().takingPart();
+            int turn = placement.partitions().size() / metadata.shards().count() % members.size();
+            add(
+                    metadata,
+                    placement,
+                    switch (leader) {
+                        case ANY -> List.of();
+                        case THIS_NODE -> List.of(self);
+                        case IN_TURN -> List.of(members.get(turn).id());
+                    });
         }
         return next.filter(number -> now - busyNanos.getOrDefault(number, now - BUSY_NANOS) >= BUSY_NANOS)
                 .map(number -> new PartitionId(placement.id(), number));

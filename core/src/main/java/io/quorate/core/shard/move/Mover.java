@@ -8,6 +8,7 @@ import io.quorate.core.control.ReplicaSet;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ShardId;
+import io.quorate.core.partition.KeySpan;
 import io.quorate.core.shard.gc.SweepPlan;
 import io.quorate.core.store.SpanRow;
 import io.quorate.core.table.LoadReport;
@@ -50,6 +51,9 @@ final class Mover {
     /// True while the partition settles, or deletes strays.
     private boolean isTidying;
 
+    /// The slots in which the next clean-up may find keys; empty after a move that has sent none.
+    private Optional<KeySpan> straySlots = Optional.of(KeySpan.ALL);
+
     private long freezeNanos = FREEZE_NANOS;
     private long nextNanos;
 
@@ -74,7 +78,8 @@ final class Mover {
             settle();
         } else if (lead.row().hasStrays()) {
             isTidying = true;
-            new Cleanup(lead, () -> isTidying = false).goOn();
+            new Cleanup(lead, straySlots, () -> isTidying = false).goOn();
+            straySlots = Optional.of(KeySpan.ALL);
         } else {
             lead.gauge.tick(planner::splitBytes);
             if (lead.nowNanos() - nextNanos >= 0 && lead.metadata().level() >= FeatureLevel.MOVES) plan();
@@ -105,9 +110,8 @@ final class Mover {
         plan = null;
         if (next == null || !lead.isReady()) return;
         Metadata metadata = lead.metadata();
-        PartitionId to = next.target()
-                .or(() -> empty.next(next.staysHere(), moves.self()))
-                .orElse(null);
+        PartitionId to =
+                next.target().or(() -> empty.next(next.leader(), moves.self())).orElse(null);
         PartitionState state =
                 to == null ? null : metadata.placements().find(to).orElse(null);
         plan = next;
@@ -157,8 +161,13 @@ final class Mover {
         // A target may be busy, or decline a merge, without any fault.
         boolean isRestart =
                 ended.isProposed() || ended.sentBytes() > 0 || outcome == Outgoing.Outcome.FAILED && !isMerge;
-        if (isMade) moves.restarts.succeeded(lead.partition.number());
-        else if (isRestart) moves.restarts.failed(lead.partition.number(), lead.nowNanos());
+        if (isMade) {
+            moves.restarts.succeeded(lead.partition.number());
+            planner.moved(ended.move);
+            straySlots = Optional.of(ended.move.span()).filter(_ -> ended.sentBytes() > 0);
+        } else if (isRestart) {
+            moves.restarts.failed(lead.partition.number(), lead.nowNanos());
+        }
         if (outcome == Outgoing.Outcome.TOO_SLOW) freezeNanos = Math.min(2 * freezeNanos, FREEZE_NANOS_MAX);
         nextNanos = lead.nowNanos()
                 + switch (outcome) {

@@ -8,6 +8,8 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.host.Bandwidth;
+import io.quorate.core.partition.GatherMode;
+import io.quorate.core.partition.PrefixSet;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerCalls;
 import io.quorate.core.rpc.PeerChannel;
@@ -159,6 +161,15 @@ public final class Moves implements PartitionObserver, PeerService {
     /// See [io.quorate.core.table.Distribution#weigh].
     public void weigh(ObjLongConsumer<String> sizes) {
         led.values().forEach(mover -> mover.lead.gauge.weigh(sizes));
+    }
+
+    /// The estimated size of the keys with a prefix, in the partitions of a placement that this node leads.
+    public long bytesOf(int placement, String prefix) {
+        PrefixSet keys = PrefixSet.NONE.with(List.of(prefix), GatherMode.AUTO);
+        return led.values().stream()
+                .filter(mover -> mover.lead.id.placement() == placement)
+                .mapToLong(mover -> mover.lead.gauge.bytesOf(keys::hasKey))
+                .sum();
     }
 
     /// The spans that this node sends.

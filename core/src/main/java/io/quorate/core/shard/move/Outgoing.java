@@ -121,7 +121,8 @@ final class Outgoing {
         this.sender = sender;
         this.then = then;
         boolean isSmallRange = lead.id.isRanged() && move.table().isEmpty() && bytes < lead.gauge.bytes() / SMALL_PARTS;
-        copy = new SpanCopy(MovedRows.of(move, lead.metadata()), isSmallRange, lead.partition.latestTime(), lead.rules);
+        copy = new SpanCopy(
+                MovedRows.of(move, lead.metadata(), lead.rules), isSmallRange, lead.partition.latestTime(), lead.rules);
         usualPieceBytes = lead.rules.limit(PIECE_BYTES, 256);
         backlogMax = (long) BACKLOG_PIECES * usualPieceBytes;
         beganNanos = lead.nowNanos();

@@ -1,27 +1,36 @@
 package io.quorate.core.shard.move;
 
 import io.quorate.core.control.Metadata;
+import io.quorate.core.control.Move;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Placement;
-import io.quorate.core.control.Spans;
-import io.quorate.core.control.TableEntry;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.shard.load.Gauge;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.table.Spread;
+import io.quorate.core.table.Spreading;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which keys leave a partition next: those of a table that relocates, a part that is split off, or all.
+/// Decides which keys leave a partition next: those that the metadata send elsewhere, a part that is split off, or all.
 final class Planner {
     /// A move that is due.
     ///
     /// @param target empty for a split, which takes any partition without keys
     /// @param table as of [Move#table]
-    /// @param staysHere whether this node should lead the new partition, too
+    /// @param leader the node that should lead a new partition
     record Plan(
-            Reason reason, KeySpan span, Optional<PartitionId> target, String table, long bytes, boolean staysHere) {}
+            Reason reason,
+            KeySpan span,
+            Optional<PartitionId> target,
+            String table,
+            long bytes,
+            EmptyPartitions.Leader leader) {
+        Plan(Reason reason, KeySpan span, Optional<PartitionId> target, String table, long bytes) {
+            this(reason, span, target, table, bytes, EmptyPartitions.Leader.ANY);
+        }
+    }
 
     /// The reasons of a move, as users see them.
     enum Reason {
@@ -30,7 +39,9 @@ final class Planner {
         SPLIT_BY_LOAD,
         MERGE,
         ALTER,
-        NEW_SHARDS
+        NEW_SHARDS,
+        GATHER,
+        RELEASE
     }
 
     /// A partition by hash splits for more nodes and shards only from this size on.
@@ -38,6 +49,11 @@ final class Planner {
 
     /// Partitions by hash of each member, from which on they grow as fast as their number.
     private static final int PER_MEMBER = 32;
+
+    /// Least partitions for each thread in a placement that is spread by load, and the most in all for that reason.
+    private static final int PER_THREAD = 2;
+
+    private static final int FOR_THREADS_MAX = 1_024;
 
     /// Time for which a wish of `TABLE SPLIT` counts. Its node repeats it.
     private static final long WISH_NANOS = 2_000_000_000L;
@@ -52,6 +68,9 @@ final class Planner {
 
     private long version = -1;
 
+    /// The rest of a split that takes several moves. It has a target from the second on.
+    private Optional<Plan> split = Optional.empty();
+
     Planner(Lead lead) {
         this.lead = lead;
         gauge = lead.gauge;
@@ -62,8 +81,7 @@ final class Planner {
         wishNanos = lead.nowNanos();
     }
 
-    /// The size at which the partition splits.
-    long splitBytes() {
+    private long namedBytes() {
         SlotMap map = lead.node.map();
         if (version != map.version()) {
             version = map.version();
@@ -73,9 +91,16 @@ final class Planner {
                     .min()
                     .orElse(0);
         }
-        if (namedBytes > 0) return namedBytes;
+        return namedBytes;
+    }
+
+    /// The size at which the partition splits.
+    long splitBytes() {
+        if (namedBytes() > 0) return namedBytes;
         Placement placement = lead.metadata().placements().byId().get(lead.id.placement());
         if (placement == null || lead.id.isRanged()) return Spread.USUAL_SPLIT_BYTES;
+        if (placement.spans().common() == lead.id.number()) return Long.MAX_VALUE;
+        if (placement.spans().spreading() != Spreading.FROM_BIRTH) return Spreading.LARGE_WEIGHT;
         int count = placement.partitions().size();
         return Spread.USUAL_SPLIT_BYTES
                 * Math.max(
@@ -89,36 +114,65 @@ final class Planner {
         Placement placement = metadata.placements().byId().get(lead.id.placement());
         KeySpan span = metadata.placements().spanOf(lead.id).orElse(null);
         if (placement == null || span == null) return Optional.empty();
-        for (TableEntry entry : lead.node.map().underWay(lead.partition.number())) {
-            Optional<Plan> plan = entry.isRelocating()
-                    ? entry.restOf(lead.id.number(), span).flatMap(rest -> relocation(entry, span, rest))
-                    : Optional.empty();
-            if (plan.isPresent()) return plan;
-        }
-        if (lead.id.isWhole()) return Optional.empty();
-        return byHand(span)
-                .or(() -> forShards(span, placement))
-                .or(() -> bySize(span, placement))
-                .or(() -> byLoad(span, nodeRate))
-                .or(() -> merge(span, placement))
-                .filter(_ -> metadata.tables().isSteady(placement.of()));
+        var steps = new Steps(lead, placement, span);
+        Optional<Plan> relocation = steps.relocation();
+        if (relocation.isPresent() || lead.id.isWhole()) return relocation;
+        Optional<Plan> plan = placement.spans().common() == lead.id.number()
+                ? forShards(span, placement).or(steps::gathering)
+                : steps.gathering()
+                        .or(() -> byHand(span))
+                        .or(() -> forShards(span, placement))
+                        .or(() -> byItself(steps, nodeRate));
+        return plan.filter(_ -> metadata.tables().isSteady(placement.of()));
     }
 
-    /// The next slots of a table: those of one partition of its new placement, and no more than a split moves.
-    private Optional<Plan> relocation(TableEntry entry, KeySpan whole, KeySpan rest) {
-        return lead.metadata().placements().of(entry.table().placement()).map(target -> {
-            Spans.Owner owner = target.spans().ownerOf(rest.firstSlot(), "");
-            long slotBytes = Math.max(
-                    1,
-                    gauge.bytes() / (entry.former().orElseThrow().placement().isRanged() ? rest : whole).slotCount());
-            long slots = Math.clamp(Spread.USUAL_SPLIT_BYTES / slotBytes, 1, rest.slotCount());
-            KeySpan span = rest.inSlots(
-                    rest.firstSlot(),
-                    Math.min(rest.firstSlot() + (int) slots, owner.span().endSlot()));
-            var to = new PartitionId(target.id(), owner.number());
-            return new Plan(
-                    Reason.ALTER, span, Optional.of(to), entry.table().name(), slotBytes * span.slotCount(), false);
-        });
+    private Optional<Plan> byItself(Steps steps, long nodeRate) {
+        KeySpan span = steps.span();
+        Placement placement = steps.placement();
+        Spreading stage = placement.spans().spreading();
+        if (stage == Spreading.FROM_BIRTH || namedBytes() > 0)
+            return bySize(span, placement).or(() -> byLoad(span, nodeRate)).or(() -> merge(span, placement));
+        if (stage == Spreading.WHOLE
+                || !gauge.isFresh()
+                || placement.partitions().size() == HashSlot.COUNT) return Optional.empty();
+        split = split.filter(steps::canGoOn)
+                .or(() -> stage == Spreading.BY_LOAD
+                        ? forThreads(span).or(() -> byLoad(span, nodeRate))
+                        : Optional.empty())
+                .or(() -> placement
+                        .whyTooLarge(
+                                span, gauge.led(lead.epoch), lead.metadata().members())
+                        .flatMap(_ -> evenly(span)));
+        return split.map(steps::firstOf);
+    }
+
+    /// Learns that a move has taken effect.
+    void moved(Move move) {
+        split = split.filter(_ -> move.table().isEmpty())
+                .flatMap(all -> all.span()
+                        .without(move.span())
+                        .map(rest -> new Plan(
+                                all.reason(),
+                                rest,
+                                Optional.of(move.target().partition()),
+                                "",
+                                all.bytes() * rest.slotCount() / all.span().slotCount())));
+    }
+
+    /// Halves a partition until there are enough for all threads of the cluster.
+    private Optional<Plan> forThreads(KeySpan span) {
+        long wanted = (long) PER_THREAD
+                * lead.metadata().members().takingPart().size()
+                * lead.metadata().shards().count();
+        return Cut.middle(span)
+                .filter(_ -> span.slotCount() * Math.min(wanted, FOR_THREADS_MAX) > HashSlot.COUNT)
+                .map(cut -> new Plan(
+                        Reason.SPLIT_BY_LOAD,
+                        cut.upper(),
+                        Optional.empty(),
+                        "",
+                        bytesOf(cut.upperShare(gauge.stored())),
+                        EmptyPartitions.Leader.IN_TURN));
     }
 
     /// All keys leave a partition from a time with fewer shards. Their new partitions are dealt to all shards.
@@ -126,7 +180,7 @@ final class Planner {
         boolean isEarly =
                 lead.metadata().shards().isEarly(placement.partitions().get(lead.id.number()));
         return isEarly
-                ? Optional.of(new Plan(Reason.NEW_SHARDS, span, Optional.empty(), "", gauge.bytes(), false))
+                ? Optional.of(new Plan(Reason.NEW_SHARDS, span, Optional.empty(), "", gauge.bytes()))
                 : Optional.empty();
     }
 
@@ -147,7 +201,7 @@ final class Planner {
                             Optional.empty(),
                             "",
                             bytesOf(cut.upperShare(gauge.stored())),
-                            true));
+                            EmptyPartitions.Leader.THIS_NODE));
             if (plan.isPresent()) return plan;
         }
         boolean isForNodes = !lead.id.isRanged()
@@ -158,6 +212,10 @@ final class Planner {
                         > HashSlot.COUNT;
         if (gauge.bytes() <= splitBytes() && !isForNodes
                 || placement.partitions().size() == HashSlot.COUNT) return Optional.empty();
+        return evenly(span);
+    }
+
+    private Optional<Plan> evenly(KeySpan span) {
         return Cut.even(span, gauge.stored(), lead.id.isRanged(), 0.1).map(cut -> split(Reason.SPLIT_BY_SIZE, cut));
     }
 
@@ -177,8 +235,7 @@ final class Planner {
                 isUpper ? cut.upper() : cut.lower(),
                 Optional.empty(),
                 "",
-                bytesOf(isUpper ? stored : 1 - stored),
-                false);
+                bytesOf(isUpper ? stored : 1 - stored));
     }
 
     private long bytesOf(double share) {
@@ -197,8 +254,7 @@ final class Planner {
                         span,
                         Optional.of(new PartitionId(placement.id(), left.number())),
                         "",
-                        gauge.bytes(),
-                        false));
+                        gauge.bytes()));
     }
 
     /// True if the partition takes the range of its neighbour, without splitting again soon.

@@ -1,5 +1,7 @@
 package io.quorate.core.shard.replicated;
 
+import java.util.TreeSet;
+import java.util.Set;
 import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Layout;
@@ -122,6 +124,7 @@ final class SlotPartitions implements Partitions {
     @Override
     public boolean isOnMap(int number, List<byte[]> keys) {
         if (number < 0 || !map.isOfDefault(number)) return number < 0;
+        if (map.isCommon(number) && rules.hold(Rule.GATHERED_KEYS_ARE_FORWARDED)) return false;
         if (map.hasSalt()
                 && keys.stream().anyMatch(key -> map.tableOf(key).spread().isSalted())) return false;
         return keys.isEmpty()
@@ -326,6 +329,15 @@ final class SlotPartitions implements Partitions {
             }
 
             @Override
+            public List<Area> areasOf(int slot) {
+                // A client with a map asks the leader of the slot.
+                return all.stream()
+                        .filter(area -> area.has(slot))
+                        .filter(area -> !keepsMap || (map.isCommon(area.partition()) ? leadsSlot(slot) : areas.contains(area)))
+                        .toList();
+            }
+
+            @Override
             public List<Area> areasOfArrivals(String table) {
                 return SlotPartitions.this.areasOfArrivals(table);
             }
@@ -337,17 +349,25 @@ final class SlotPartitions implements Partitions {
         });
     }
 
-    /// The partitions that a client with a map of the slots asks this node for: those that it leads and, so that each
-    /// key is shown once, those without a leader in whose slots it leads the partition of `default`.
+    /// The partitions that a client with a map of the slots asks this node for: those that it leads. So that each key
+    /// is shown once, one whose leader that map may lack goes with the partition of `default` that has its first slot.
     private List<Layout.Area> shownHere(List<Layout.Area> all) {
-        List<Layout.Area> led = all.stream()
-                .filter(area -> map.isOfDefault(area.partition()) && isLedHere(area.partition()))
-                .toList();
+        List<Layout.Area> listed = all.stream().filter(this::isListed).toList();
+        Set<NodeId> leaders = new TreeSet<>();
+        for (Layout.Area area : listed) map.leaderOf(area.partition()).ifPresent(leaders::add);
         return all.stream()
-                .filter(area -> PartitionId.of(area.partition()).isLeaderless()
-                        ? led.stream().anyMatch(its -> its.has(area.firstSlot()))
-                        : isLedHere(area.partition()))
+                .filter(area -> isListed(area) || !map.isCommon(area.partition()) && map.leaderOf(area.partition()).filter(leaders::contains).isPresent()
+                        ? isLedHere(area.partition())
+                        : leadsSlot(area.firstSlot()))
                 .toList();
+    }
+
+    private boolean isListed(Layout.Area area) {
+        return map.isOfDefault(area.partition()) && !map.isCommon(area.partition());
+    }
+
+    private boolean leadsSlot(int slot) {
+        return isLedHere(map.partitionOf(map.tableOf(new byte[0]), slot));
     }
 
     private boolean isLedHere(int number) {

@@ -59,7 +59,7 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
         if (keys.isEmpty() && spansAll)
             return partitions.several(partitions.nowhere().with(SlotPartitions.NONE, mayWrite, false));
         if (keys.isEmpty()) {
-            Target target = isExec ? targetOfQueue(request) : targetWithoutKeys(command);
+            Target target = isExec ? targetOfQueue(request) : targetWithoutKeys(command, connection);
             // A script, alone or in a transaction, may use keys that it does not name.
             boolean usesKeys =
                     target.number() >= 0 && (isExec || !command.keys().isEmpty());
@@ -97,9 +97,9 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
             if (own != slot && !mayDiffer) throw crossSlot(connection);
             if (!isOnly && map.partitionOf(table, key, own) != number) {
                 if (connection.isNode() && map.hasTransactions()) throw new Refusal(OTHER_TABLES);
-                // Keys of one slot may lie in several ranges, which a client of the direct port cannot know.
-                if (!maySpan && (own != slot || !table.equals(first) || !map.hasTransactions()))
-                    throw acrossClasses(first, table);
+                // Keys of one slot may lie in several ranges, or be gathered. A client of the direct port cannot know.
+                boolean isAlike = table.quorum().isEmpty() && table.placement().equals(first.placement());
+                if (!maySpan && (own != slot || !isAlike || !map.hasTransactions())) throw acrossClasses(first, table);
                 if (table.quorum().isPresent()) throw new Refusal(TxnLimits.leaderless(table.name()));
                 spans = true;
             }
@@ -242,14 +242,14 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
 
     /// The target of a command that names no key. In a transaction it may be about all keys if these lie in one
     /// partition.
-    private Target targetWithoutKeys(Command command) {
+    private Target targetWithoutKeys(Command command, Connection connection) {
         if (command.isAboutAllKeys())
             return partitions.targetIn(map.partitions().getFirst().partition(), command);
         // A script may use keys that it does not name, if one partition has all of them. Any other command that should
         // name keys has wrong arguments: its run will say so.
         return command.keys().isEmpty()
                 ? partitions.nowhere()
-                : wholeDefault()
+                : wholeDefault(connection)
                         .map(number -> partitions.targetIn(number, command))
                         .orElseGet(partitions::nowhere);
     }
@@ -259,7 +259,7 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
         boolean usesKeys = MultiState.partsOf(request).stream()
                 .map(Invocation::command)
                 .anyMatch(queued -> queued.isAboutAllKeys() || !queued.keys().isEmpty());
-        Optional<Integer> whole = usesKeys ? wholeDefault() : Optional.empty();
+        Optional<Integer> whole = usesKeys ? wholeDefault(request.connection()) : Optional.empty();
         if (whole.isEmpty()) return partitions.nowhere();
         Target target = partitions.targetIn(whole.get(), request.command());
         return target.with(target.demand(), MultiState.mayWrite(request), false);
@@ -277,7 +277,8 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
 
     private boolean spansAll(Command command, Connection connection) {
         if (!command.isAboutAllKeys()
-                || map.partitions().size() == 1 && wholeDefault().isPresent()) return false;
+                || map.partitions().size() == 1
+                        && partitions.isWhole(map.partitions().getFirst().partition())) return false;
         if (connection.kind() == Connection.Kind.PLAIN
                 && map.hasTransactions()
                 && map.hasLevel(FeatureLevel.ONE_REDIS)
@@ -292,15 +293,19 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
                         : all + "needs them to be one: give all tables partition=one, and the same n and zones" + step);
     }
 
-    /// The partition that has all keys of the table `default`; empty if several have them.
-    private Optional<Integer> wholeDefault() {
+    /// The partition that has all keys of the table `default`; empty if several have them. On the direct port, a
+    /// table by hash never counts as whole: requests that work must not be refused after its first split.
+    private Optional<Integer> wholeDefault(Connection connection) {
+        boolean mayBeByHash =
+                !connection.seesCluster() && map.hasTransactions() && map.hasLevel(FeatureLevel.GATHERING);
         List<Integer> first = map.partitions().stream()
                 .map(Layout.Area::partition)
                 .filter(map::isOfDefault)
                 .limit(2)
                 .toList();
         return first.stream()
-                .filter(number -> first.size() == 1 && PartitionId.of(number).isWhole())
+                .filter(number -> first.size() == 1
+                        && (mayBeByHash || PartitionId.of(number).isWhole()))
                 .findFirst();
     }
 }

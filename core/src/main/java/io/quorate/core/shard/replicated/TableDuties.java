@@ -92,13 +92,9 @@ final class TableDuties {
 
     /// True once no keys are left to move, and no strays: those of a table that goes would become keys of `default`.
     private boolean hasMoved(TableEntry entry) {
-        int number = PartitionId.of(partition.number()).number();
-        boolean hasRest = entry.isRelocating()
-                && map.spanOf(partition.number())
-                        .flatMap(span -> entry.restOf(number, span))
-                        .isPresent();
         return entry.phase() == Phase.ALTERING
-                || !hasRest && partition.ownership().isClean();
+                || !map.hasRest(entry, partition.number())
+                        && partition.ownership().isClean();
     }
 
     /// True once all transactions are over that may hold keys of the table, or have their decision here. A cut may

@@ -49,6 +49,16 @@ public interface SlotMap {
         return Optional.empty();
     }
 
+    /// True for a partition with the gathered keys of its placement. It has keys of all slots, and owns none of them.
+    default boolean isCommon(int partition) {
+        return false;
+    }
+
+    /// True if keys of a table have yet to relocate from a partition.
+    default boolean hasRest(TableEntry entry, int partition) {
+        return false;
+    }
+
     /// A number that changes, alike on all nodes, whenever a partition gains or loses keys by a move; 0 before.
     default long spanVersion(int partition) {
         return 0;

@@ -163,9 +163,28 @@ public final class TableMap implements SlotMap {
         TableEntry entry = relocating.isEmpty() ? null : relocating.get(table.name());
         if (entry == null) return partitionIn(table, key, slot);
         int former = partitionIn(entry.former().orElseThrow(), key, slot);
-        return slot < entry.moved().getOrDefault(PartitionId.of(former).number(), 0)
+        boolean isGathered = isGathered(placements.get(table.placement()), table, key, slot);
+        return entry.hasLeft(PartitionId.of(former).number(), slot, isGathered)
                 ? partitionIn(table, key, slot)
                 : former;
+    }
+
+    private static boolean isGathered(@Nullable Placement placement, Table table, byte[] key, int slot) {
+        return placement != null
+                && placement.spans().common() != Spans.NO_COMMON
+                && placement.spans().gathered().in(slot).hasKey(key)
+                && !table.spread().isSalted();
+    }
+
+    @Override
+    public boolean isCommon(int partition) {
+        return partition >= 0 && newest.get().placements().isCommon(PartitionId.of(partition));
+    }
+
+    @Override
+    public boolean hasRest(TableEntry entry, int partition) {
+        return entry.restOf(PartitionId.of(partition), newest.get().placements())
+                .isPresent();
     }
 
     private int partitionIn(Table table, byte[] key, int slot) {
@@ -176,6 +195,7 @@ public final class TableMap implements SlotMap {
             Placement placement = placements.get(table.placement());
             if (placement != null) {
                 Spans spans = placement.spans();
+                if (isGathered(placement, table, key, slot)) return placement.id() * HashSlot.COUNT + spans.common();
                 int number = table.placement().isRanged()
                         ? spans.ownerOf(slot, KeySpan.bound(key)).number()
                         : spans.numberOf(slot);
@@ -508,7 +528,7 @@ public final class TableMap implements SlotMap {
     private List<Layout.Area> areas(Partitioning partitioning) {
         List<Layout.Area> all = new ArrayList<>();
         for (Placement placement : placements.values()) {
-            for (Spans.Owner owner : placement.spans().owners()) {
+            for (Spans.Owner owner : placement.spans().ownersWithCommon()) {
                 all.add(new Layout.Area(
                         new PartitionId(placement.id(), owner.number()).code(),
                         owner.span().firstSlot(),

@@ -42,7 +42,7 @@ final class StandaloneLoads implements Distribution {
         Sample.take(partition, env.random(), () -> true, sample -> {
             Optional<LoadReport.Led> led = sample.map(
                     its -> new LoadReport.Led(partition.number(), 0, its.keyCount(), its.bytes(), gauge.rate(), false));
-            var only = new Part("0", KeySpan.ALL, Optional.of(NODE), List.of(NODE), led);
+            var only = new Part("0", KeySpan.ALL, Optional.of(NODE), List.of(NODE), led, false);
             env.schedule(0, () -> then.accept(new View(List.of(only), hotKeys.report(table), List.of(), List.of())));
         });
     }

@@ -2,6 +2,7 @@ package io.quorate.core.shard.move;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.wire.ByteSink;
@@ -9,8 +10,13 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class MovedRowsTest {
-    private static final MovedRows UPPER =
-            new MovedRows(new KeySpan(0, KeySpan.ALL.endSlot(), "t:m", ""), "", new TreeSet<>(), 0);
+    private static final MovedRows UPPER = new MovedRows(
+            new KeySpan(0, KeySpan.ALL.endSlot(), "t:m", ""),
+            "",
+            new TreeSet<>(),
+            GatheredKeys.Side.ALL,
+            new TreeSet<>(),
+            0);
 
     private static boolean moves(MovedRows rows, String home) {
         var value = new ByteSink(32);
@@ -24,7 +30,7 @@ class MovedRowsTest {
     void aTokenFollowsItsKey() {
         assertThat(moves(UPPER, "t:t:z")).isTrue();
         assertThat(moves(UPPER, "t:t:a")).isFalse();
-        var adopted = new MovedRows(KeySpan.ALL, "t", new TreeSet<>(), 0);
+        var adopted = new MovedRows(KeySpan.ALL, "t", new TreeSet<>(), GatheredKeys.Side.ALL, new TreeSet<>(), 0);
         assertThat(moves(adopted, "default:t:a")).isTrue();
         assertThat(moves(adopted, "default:other")).isFalse();
     }

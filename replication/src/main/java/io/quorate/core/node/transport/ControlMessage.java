@@ -36,6 +36,7 @@ public sealed interface ControlMessage extends Versioned {
                     || change instanceof Change.Leaving
                     || change instanceof Change.Marked
                     || change instanceof Change.RepairTimeSet
+                    || change instanceof Change.GatherModeSet
                     || change instanceof Change.PipelineOrderSet;
             return new Proposed(change, false, isDated ? OptionalLong.of(index) : OptionalLong.empty());
         }

@@ -6,6 +6,7 @@ import io.quorate.core.control.ArrivalMessage;
 import io.quorate.core.control.Description;
 import io.quorate.core.control.Founding;
 import io.quorate.core.control.Introduction;
+import io.quorate.core.control.LayoutPolicy;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.Standing;
@@ -222,7 +223,7 @@ final class Arrivals implements ClusterWorkload {
                     case TOO_MANY_EXPECTED -> made.expect(() -> 2 * founderCount);
                     case RESTORED, RESTORED_OVER_DATA -> made.restoreFrom(SOURCE, _ -> backup);
                     case OTHER_BACKUP -> made.restoreFrom(isOdd ? SOURCE + "-older" : SOURCE, _ -> backup);
-                    case PARTITIONS_BESIDE_OLD_PROGRAM -> made.beginWith(new Partitioning(4));
+                    case PARTITIONS_BESIDE_OLD_PROGRAM -> made.beginWith(LayoutPolicy.spreadOver(4));
                     default -> {}
                 }
                 return made;

@@ -106,7 +106,7 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
                 founding.table(),
                 founding.others(),
                 founding.replicas(),
-                founding.initialCount());
+                founding.policy());
         formed.founders().forEach(_ -> add(new NodeProcess.Control.Real(Optional.of(formed), List.of())));
     }
 

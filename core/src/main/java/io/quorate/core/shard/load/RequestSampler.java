@@ -1,0 +1,167 @@
+package io.quorate.core.shard.load;
+
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Refusal;
+import io.quorate.core.control.PartitionId;
+import io.quorate.core.identity.ShardId;
+import io.quorate.core.partition.PrefixSet;
+import io.quorate.core.rpc.Timers;
+import io.quorate.core.shard.multi.MultiState;
+import io.quorate.core.shard.partition.Partitions;
+import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.Invocation;
+import io.quorate.core.shard.request.Request;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.Transaction;
+import io.quorate.core.table.PipelineOrder;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/// Samples the requests that a shard of a cluster carries out, with all their keys, undeclared ones too.
+///
+/// Transactions over partitions, other compound requests and plain commands are sampled apart, so that a flood of one
+/// kind does not hide the others. The cost does not grow with the load.
+public final class RequestSampler {
+    /// Most requests of one kind, and most names of one request.
+    private static final int REQUESTS_MAX = 256;
+
+    private static final int NAMES_MAX = 24;
+
+    /// Bounds the stride while no controller takes the samples.
+    private static final int STRIDE_MAX = 1 << 16;
+
+    private final Timers timers;
+    private final Partitions partitions;
+    private final SplittableRandom random = new SplittableRandom(0);
+    private final Kind spanning = new Kind();
+    private final Kind compound = new Kind();
+    private final Kind plain = new Kind();
+    private long sinceNanos;
+
+    /// True from the first [#take] on, which a single node never calls.
+    private boolean isOn;
+
+    /// The sample of one kind of requests, each of which stands for `stride`.
+    private final class Kind {
+        private final List<SampledRequests.Entry> entries = new ArrayList<>();
+        private int stride = 1;
+        private int skipCount;
+
+        boolean isDue() {
+            if (skipCount-- > 0) return false;
+            skipCount = random.nextInt(2 * stride - 1);
+            return true;
+        }
+
+        void add(SampledRequests.Entry entry) {
+            entries.add(entry);
+            if (entries.size() < REQUESTS_MAX) return;
+            entries.removeIf(_ -> random.nextBoolean());
+            stride = Math.min(2 * stride, STRIDE_MAX);
+        }
+
+        void moveTo(SampledRequests all) {
+            for (SampledRequests.Entry entry : entries) all.add(entry, stride);
+            stride = Math.max(1, entries.size() * stride / REQUESTS_MAX);
+            skipCount = Math.min(skipCount, stride - 1);
+            entries.clear();
+        }
+    }
+
+    /// The keys of a sampled run, one for each slot.
+    private record Used(Kind kind, Map<Integer, byte[]> bySlot) implements Consumer<Key> {
+        @Override
+        public void accept(Key key) {
+            if (bySlot.size() < NAMES_MAX) bySlot.computeIfAbsent(key.slot(), _ -> key.bytes());
+        }
+
+        void addDeclared(List<Invocation> parts) {
+            parts.stream()
+                    .flatMap(part -> part.command().keysOf(part.arguments()).stream())
+                    .limit(NAMES_MAX)
+                    .map(Key::of)
+                    .forEach(this);
+        }
+    }
+
+    public RequestSampler(Timers timers, Partitions partitions) {
+        this.timers = timers;
+        this.partitions = partitions;
+    }
+
+    /// Decides whether a run is sampled.
+    public void prepare(Request request, Transaction transaction) {
+        if (!isOn || request.sharing() != null) return;
+        Command command = request.command();
+        Kind kind = request.isExec() || command.isScripting() || command.is(Command.Flag.BLOCKING) ? compound : plain;
+        if (request.target().spans()) kind = spanning;
+        else if (request.target().number() < 0) return;
+        if (!kind.isDue()) return;
+        var used = new Used(kind, new LinkedHashMap<>());
+        used.addDeclared(MultiState.partsOf(request));
+        transaction.observeKeys(used);
+    }
+
+    /// Learns of a run that has counted.
+    public void ran(Request request, Transaction transaction) {
+        if (transaction.keyObserver() instanceof Used used) add(used, request, request.target());
+    }
+
+    /// Learns of a request, or of the commands of a `MULTI`, that has shared a transaction with its neighbours.
+    public void shared(Target target, List<Request> commands) {
+        Kind kind = target.spans() ? spanning : plain;
+        if (!isOn || !kind.isDue()) return;
+        var used = new Used(kind, new LinkedHashMap<>());
+        used.addDeclared(commands.stream().map(Request::invocation).toList());
+        add(used, commands.getFirst(), partitions.several(target));
+    }
+
+    private void add(Used used, Request request, Target target) {
+        Collection<byte[]> keys = used.bySlot().values();
+        if (keys.isEmpty()) return;
+        Connection connection = request.connection();
+        used.kind()
+                .add(new SampledRequests.Entry(
+                        placementOf(keys),
+                        target.number(),
+                        keys.stream().map(PrefixSet::nameOf).toList(),
+                        target.mayWrite() || request.command().is(Command.Flag.BLOCKING),
+                        connection.heldCount() > 0
+                                && (connection.isNode()
+                                        ? partitions.pipelineOrder() == PipelineOrder.CONNECTION
+                                        : connection.keepsOrder()),
+                        connection.client().origin().map(ShardId::node)));
+    }
+
+    /// The placement by hash that has all keys, and could gather them; 0 if there is none.
+    private int placementOf(Collection<byte[]> keys) {
+        int found = 0;
+        try {
+            for (byte[] key : keys) {
+                PartitionId id = PartitionId.of(partitions.targetOf(key).number());
+                if (id.isWhole() || id.isRanged() || id.isLeaderless() || found != 0 && found != id.placement())
+                    return 0;
+                if (keys.size() > 1 && partitions.tableOf(key).spread().isSalted()) return 0;
+                found = id.placement();
+            }
+        } catch (Refusal _) {
+            return 0; // a table comes or goes
+        }
+        return found;
+    }
+
+    /// The samples since the last call.
+    public SampledRequests take() {
+        var all = new SampledRequests(timers.monotonicNanos() - sinceNanos);
+        for (Kind kind : List.of(spanning, compound, plain)) kind.moveTo(all);
+        sinceNanos = timers.monotonicNanos();
+        isOn = true;
+        return all;
+    }
+}

@@ -1,0 +1,119 @@
+package io.quorate.core.control;
+
+import io.quorate.core.partition.GatherMode;
+import io.quorate.core.partition.PrefixSet;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.table.UseReport;
+import io.quorate.core.table.WatchedPrefix;
+import io.quorate.core.table.WatchedPrefix.Objection;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Chooses the prefixes of one placement that the cluster gathers and releases by itself (K4 to K6).
+///
+/// A group of prefixes is watched when shards first report it, and judged by its figures in the next round.
+final class Gatherer {
+    /// Joint requests a second with one key from which its group is gathered.
+    private static final int RATE_MIN = 10;
+
+    private static final long BYTES_MAX = 1L << 30;
+
+    /// A prefix needs at least one joint request in so many.
+    private static final int JOINT_SHARE = 20;
+
+    /// Rounds below that share after which a prefix is released: an hour.
+    private static final int RELEASE_ROUNDS = 720;
+
+    private final Rules rules;
+
+    /// The prefixes of the last round's groups that are not gathered.
+    private final SortedMap<String, Objection> candidates = new TreeMap<>();
+
+    /// For each automatic prefix, the rounds in a row with too few joint requests. Idle rounds do not count.
+    private final SortedMap<String, Integer> rareRounds = new TreeMap<>();
+
+    private boolean isUndecided;
+
+    Gatherer(Rules rules) {
+        this.rules = rules;
+    }
+
+    /// The prefixes whose figures the next round needs.
+    Stream<WatchedPrefix> watched(int placement) {
+        return Stream.concat(candidates.keySet().stream(), rareRounds.keySet().stream())
+                .map(prefix -> new WatchedPrefix(placement, prefix, candidates.getOrDefault(prefix, Objection.NONE)));
+    }
+
+    /// True if the last round has found a group whose figures are not known yet.
+    boolean isUndecided() {
+        return isUndecided;
+    }
+
+    /// The prefixes that should be gathered: more than now, fewer, or the same.
+    ///
+    /// @param groups those of all shards
+    /// @param figures the sums of all shards for the [#watched] prefixes
+    PrefixSet next(PrefixSet now, List<UseReport.Group> groups, Map<String, UseReport.Figures> figures) {
+        List<String> released = released(now, figures);
+        Map<List<String>, Long> rates = new LinkedHashMap<>();
+        for (UseReport.Group group : groups) rates.merge(group.prefixes(), group.rate(), Long::sum);
+        candidates.clear();
+        isUndecided = false;
+        PrefixSet wanted = now;
+        for (Map.Entry<List<String>, Long> group : rates.entrySet()) {
+            if (group.getValue() < rules.limit(RATE_MIN, 1) || candidates.size() >= PrefixSet.COUNT_MAX) continue;
+            List<String> missing = group.getKey().stream()
+                    .filter(prefix -> !now.hasName(prefix))
+                    .toList();
+            boolean isFull = wanted.origins().size() + missing.size() > PrefixSet.COUNT_MAX;
+            for (String prefix : missing)
+                candidates.put(
+                        prefix,
+                        isFull
+                                ? Objection.FULL
+                                : objectionTo(prefix, figures.getOrDefault(prefix, UseReport.Figures.NONE)));
+            // With one prefix left out, the requests would still cross.
+            if (missing.stream().anyMatch(prefix -> candidates.get(prefix) != Objection.NONE)) continue;
+            if (figures.keySet().containsAll(missing))
+                wanted = wanted.with(
+                        missing.stream()
+                                .filter(Predicate.not(wanted::hasName))
+                                .toList()
+                                .reversed(),
+                        GatherMode.AUTO);
+            else isUndecided = true;
+        }
+        return wanted.equals(now) ? now.without(released) : wanted;
+    }
+
+    private static Objection objectionTo(String prefix, UseReport.Figures figures) {
+        if (prefix.isEmpty()) return Objection.EMPTY;
+        if (figures.bytes() > BYTES_MAX) return Objection.LARGE;
+        return isRare(figures) ? Objection.RARE : Objection.NONE;
+    }
+
+    private static boolean isRare(UseReport.Figures figures) {
+        return JOINT_SHARE * figures.jointRate() < figures.jointRate() + figures.singleRate();
+    }
+
+    private List<String> released(PrefixSet now, Map<String, UseReport.Figures> figures) {
+        rareRounds.keySet().removeIf(prefix -> now.origins().get(prefix) != GatherMode.AUTO);
+        List<String> released = new ArrayList<>();
+        now.origins().forEach((prefix, origin) -> {
+            if (origin != GatherMode.AUTO) return;
+            UseReport.Figures its = figures.getOrDefault(prefix, UseReport.Figures.NONE);
+            int count = rareRounds.getOrDefault(prefix, 0);
+            if (isRare(its)) count++;
+            else if (its.jointRate() > 0) count = 0;
+            rareRounds.put(prefix, count);
+            if (count >= rules.limit(RELEASE_ROUNDS, 1)) released.add(prefix);
+        });
+        return released;
+    }
+}

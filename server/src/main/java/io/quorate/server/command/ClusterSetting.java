@@ -1,0 +1,44 @@
+package io.quorate.server.command;
+
+import io.quorate.core.control.Rearrangement;
+import io.quorate.core.node.admin.MemberRequests;
+import io.quorate.server.config.Configuration;
+import io.quorate.server.config.Key;
+import io.quorate.server.config.Keys;
+import io.quorate.server.log.NodeLog;
+import java.util.List;
+import java.util.function.Function;
+
+/// A setting that the metadata keep for the whole cluster, and that a node which is given a value sets at each start.
+///
+/// @param current reads the value that holds, on a node of a cluster
+public record ClusterSetting<T>(Key<T> key, Function<Host, T> current, Function<T, Rearrangement> change) {
+    public static final List<ClusterSetting<?>> ALL = List.of(
+            new ClusterSetting<>(
+                    Keys.PIPELINE_ORDER,
+                    host -> host.tables().setting().pipelineOrder(),
+                    Rearrangement.OrderPipelines::new),
+            new ClusterSetting<>(
+                    Keys.GATHER, host -> host.membership().orElseThrow().gatherMode(), Rearrangement.Gather::new));
+
+    private static final long RETRY_NANOS = 10_000_000_000L;
+
+    Configuration into(Configuration own, Host host) {
+        return own.with(key, current.apply(host));
+    }
+
+    Rearrangement wishOf(Configuration configuration) {
+        return change.apply(configuration.get(key));
+    }
+
+    /// Sets the value with which a node was started, as soon as that is possible.
+    public void configure(Host host) {
+        Membership cluster = host.membership().orElse(null);
+        if (cluster == null || !host.configuration().has(key)) return;
+        cluster.rearrange(wishOf(host.configuration()), outcome -> {
+            if (outcome instanceof MemberRequests.Outcome.Begun) return;
+            NodeLog.warn(key.name() + ".not-set", "why", outcome);
+            host.schedule(RETRY_NANOS, () -> configure(host));
+        });
+    }
+}
