@@ -349,8 +349,8 @@ final class SlotPartitions implements Partitions {
         });
     }
 
-    /// The partitions that a client with a map of the slots asks this node for: those that it leads. So that each key
-    /// is shown once, one whose leader that map may lack goes with the partition of `default` that has its first slot.
+    /// The partitions that a client with a map of the slots asks this node for: those that it leads. That map may
+    /// lack the leader of a partition, which then goes with the leader of its first slot. So each key is shown once.
     private List<Layout.Area> shownHere(List<Layout.Area> all) {
         List<Layout.Area> listed = all.stream().filter(this::isListed).toList();
         Set<NodeId> leaders = new TreeSet<>();
