@@ -458,6 +458,8 @@
           <systemPropertyVariables>
             <!-- The root of the repository, where tests look for files. -->
             <quorate.root>${maven.multiModuleProjectDirectory}</quorate.root>
+            <!-- QuorateCluster begins with 64 partitions, unless a test sets initial-partitions. -->
+            <quorate.spread>true</quorate.spread>
             <!-- For NoBugs, which fails a test if one of its nodes has written to QUORATE_BUG_FILE. -->
             <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
           </systemPropertyVariables>

@@ -164,7 +164,7 @@ class PartitionsTest {
         return found;
     }
 
-    private static List<String> read(QuorateClient client, ReadPlan plan) {
+    static List<String> read(QuorateClient client, ReadPlan plan) {
         List<String> found = new ArrayList<>();
         for (Split split : plan.splits()) {
             try (SplitReader rows = client.open(split, ReadOptions.ALL.withPageKeys(7))) {

@@ -48,6 +48,11 @@ public final class QuorateCluster implements AutoCloseable {
             "commitlog.flush-bytes=16mb",
             "shards=" + Integer.getInteger("quorate.shards", 1));
 
+    /// With the property `quorate.spread`, tables by hash begin with 64 partitions, and nothing is gathered. Tests
+    /// then meet requests that cross partitions.
+    private static final List<String> SPREAD =
+            Boolean.getBoolean("quorate.spread") ? List.of("initial-partitions=64", "gather=manual") : List.of();
+
     private record Ports(int plain, int direct, int peer) {}
 
     private final Path folder;
@@ -178,6 +183,7 @@ public final class QuorateCluster implements AutoCloseable {
         String list = ports.stream().map(each -> "127.0.0.1:" + each.peer()).collect(Collectors.joining(","));
         String name = "n" + (node + 1);
         List<String> assignments = new ArrayList<>(SMALL);
+        assignments.addAll(SPREAD);
         assignments.add("name=" + name);
         assignments.add("zone=z" + (node + 1));
         assignments.add("join=" + list);

@@ -55,6 +55,8 @@ class ClockGuardTest {
             for (String assignment : List.of(
                     "name=n" + (i + 1),
                     "zone=z" + (i + 1),
+                    "partition=hash",
+                    "gather=manual",
                     "join=" + String.join(",", peers),
                     "port=" + ports.get(i).get(0),
                     "direct-port=" + ports.get(i).get(1),

@@ -25,7 +25,7 @@ class ThreadsTest {
     @Nested
     class WithShards extends OneServer {
         WithShards() {
-            super("shards=4");
+            super("shards=4", "partition=hash", "gather=manual");
         }
     }
 
@@ -50,6 +50,7 @@ class ThreadsTest {
         List<String> settings = ports();
         for (int shards : List.of(1, 3, 0)) {
             settings.add("shards=" + shards);
+            settings.add("partition=hash");
             try (var node = RunningNode.start(folder, settings.toArray(String[]::new));
                     var client = serving(node)) {
                 client.send(IntStream.range(0, keyCount)
@@ -97,18 +98,18 @@ class ThreadsTest {
         /// Connections are dealt to the threads in turn, so each thread has one of these.
         private static final int CLIENT_COUNT = 4;
 
-        private final String setting;
+        private final List<String> own;
         private final List<RespClient> clients = new ArrayList<>();
         private RunningNode node;
 
-        OneServer(String setting) {
-            this.setting = setting;
+        OneServer(String... own) {
+            this.own = List.of(own);
         }
 
         @BeforeAll
         void start(@TempDir Path folder) throws Exception {
             List<String> settings = ports();
-            settings.add(setting);
+            settings.addAll(own);
             node = RunningNode.start(folder, settings.toArray(String[]::new));
             node.node().awaitServing();
         }

@@ -81,7 +81,7 @@ class ApplicationsTest {
 
     @Test
     @Tag("faults")
-    void applicationsWorkOnTheDefaultCluster() throws Exception {
+    void applicationsWorkOnASpreadCluster() throws Exception {
         try (var cluster = ClusterProcesses.startWithShards(NODES, folder, ClusterProcesses.BRIEF)) {
             long before = newestEpochs(cluster);
             try (var applications = Applications.start(Application.ALL, cluster.port(0), cluster.port(1))) {

@@ -37,7 +37,7 @@ class DevTest {
             }
             var admin = new AdminPort("127.0.0.1", Integer.parseInt(nodes.getFirst()[ADMIN_COLUMN]));
             assertThat(admin.get("/metrics").body())
-                    .contains("quorate_cluster_partitions 64.0", "quorate_cluster_partitions_short 0.0")
+                    .contains("quorate_cluster_partitions 1.0", "quorate_cluster_partitions_short 0.0")
                     .contains("quorate_cluster_suspected{node=\"n2\",state=\"member\",zone=\"z2\"} 0.0");
             assertThat(admin.get("/metrics").body())
                     .contains("quorate_transactions_in_doubt 0.0", "quorate_transactions_total{outcome=\"written\"}");

@@ -153,10 +153,10 @@ class ChangeCodecTest {
         Samples.cluster(3, 4).encode(sink);
         byte[] bytes = sink.toByteArray();
         assertThat(Metadata.decode(new ByteSource(bytes))).isEqualTo(Samples.cluster(3, 4));
-        bytes[0] = 5;
+        bytes[0] = 6;
         assertThatThrownBy(() -> Metadata.decode(new ByteSource(bytes)))
                 .isInstanceOf(MalformedException.class)
-                .hasMessageContaining("version 5");
+                .hasMessageContaining("version 6");
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.quorate.core.shard.replicated;
 
-import java.util.TreeSet;
-import java.util.Set;
 import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Layout;
@@ -34,6 +32,8 @@ import io.quorate.core.table.Table;
 import io.quorate.core.time.HybridTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// The partitions of a cluster that a shard has copies of.
@@ -333,7 +333,8 @@ final class SlotPartitions implements Partitions {
                 // A client with a map asks the leader of the slot.
                 return all.stream()
                         .filter(area -> area.has(slot))
-                        .filter(area -> !keepsMap || (map.isCommon(area.partition()) ? leadsSlot(slot) : areas.contains(area)))
+                        .filter(area ->
+                                !keepsMap || (map.isCommon(area.partition()) ? leadsSlot(slot) : areas.contains(area)))
                         .toList();
             }
 
@@ -350,13 +351,17 @@ final class SlotPartitions implements Partitions {
     }
 
     /// The partitions that a client with a map of the slots asks this node for: those that it leads. That map may
-    /// lack the leader of a partition, which then goes with the leader of its first slot. So each key is shown once.
+    /// lack the leader of a partition, which then goes with the leader of its first slot.
     private List<Layout.Area> shownHere(List<Layout.Area> all) {
         List<Layout.Area> listed = all.stream().filter(this::isListed).toList();
         Set<NodeId> leaders = new TreeSet<>();
         for (Layout.Area area : listed) map.leaderOf(area.partition()).ifPresent(leaders::add);
         return all.stream()
-                .filter(area -> isListed(area) || !map.isCommon(area.partition()) && map.leaderOf(area.partition()).filter(leaders::contains).isPresent()
+                .filter(area -> isListed(area)
+                                || !map.isCommon(area.partition())
+                                        && map.leaderOf(area.partition())
+                                                .filter(leaders::contains)
+                                                .isPresent()
                         ? isLedHere(area.partition())
                         : leadsSlot(area.firstSlot()))
                 .toList();
