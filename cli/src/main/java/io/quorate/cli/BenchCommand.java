@@ -2,6 +2,8 @@ package io.quorate.cli;
 
 import io.quorate.bench.aging.AgingBenchmark;
 import io.quorate.bench.aging.AgingOptions;
+import io.quorate.bench.applications.ApplicationsBenchmark;
+import io.quorate.bench.applications.ApplicationsOptions;
 import io.quorate.bench.cluster.ClusterBenchmark;
 import io.quorate.bench.cluster.ClusterOptions;
 import io.quorate.bench.costs.CommandCosts;
@@ -32,6 +34,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             BenchCommand.Single.class,
             BenchCommand.Cluster.class,
+            BenchCommand.Applications.class,
             CoresCommand.class,
             LargeCommand.class,
             ElasticCommand.class,
@@ -331,6 +334,85 @@ final class BenchCommand implements Runnable {
                     windows.markdown,
                     pinned,
                     folder(windows.folder));
+        }
+    }
+
+    /// `quorate bench applications`: unchanged applications on three nodes and on Redis.
+    @Command(
+            name = "applications",
+            description = {
+                "Runs BullMQ, Sidekiq, Celery, ioredis and redis-cli on three nodes and on Redis, in turn.",
+                "Status 1 if an application sees an error or a wrong result."
+            },
+            mixinStandardHelpOptions = true,
+            sortOptions = false)
+    static final class Applications implements Callable<Integer> {
+        @CommandLine.Mixin
+        private Windows windows;
+
+        @Option(
+                names = "--only",
+                paramLabel = "ROW",
+                split = ",",
+                description = "Some of bullmq, sidekiq, celery, index, multi, multi-32, mset, mget, set, pipe and"
+                        + " start (default: all).")
+        private List<String> only = List.of();
+
+        @Option(
+                names = "--stores",
+                paramLabel = "STORE",
+                split = ",",
+                description = "Some of default, spread (64 partitions), one, baseline-spread, baseline-one and redis"
+                        + " (default: default, redis, and with a baseline baseline-one).")
+        private List<String> stores = List.of();
+
+        @Option(names = "--baseline", paramLabel = "SCRIPT", description = "The script quorate of another build.")
+        private @Nullable Path baseline;
+
+        @Option(
+                names = "--redis",
+                paramLabel = "PROGRAM",
+                defaultValue = "${env:QUORATE_NEWEST_REDIS:-redis-server}",
+                description = "The server of Redis (default: QUORATE_NEWEST_REDIS, or redis-server).")
+        private String redis = "";
+
+        @Option(
+                names = "--settle",
+                paramLabel = "SECONDS",
+                defaultValue = "60",
+                description = "Warm-up of the queues and the index on the store spread, and load of the row start"
+                        + " (default: ${DEFAULT-VALUE} s).")
+        private double settleSeconds;
+
+        @Option(
+                names = "--fill",
+                paramLabel = "N",
+                description = "At the end, write N other keys to the default cluster while the first row runs.")
+        private long fillKeys;
+
+        @Override
+        @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
+        public Integer call() throws IOException, InterruptedException {
+            var timing = new ApplicationsOptions.Timing(
+                    windows.repeats,
+                    seconds(windows.windowSeconds),
+                    seconds(windows.warmUpSeconds),
+                    seconds(settleSeconds));
+            var options = new ApplicationsOptions(
+                    Path.of(launcher()).toAbsolutePath().resolveSibling("bench/applications"),
+                    launcher(),
+                    Optional.ofNullable(baseline)
+                            .map(script -> script.toAbsolutePath().toString()),
+                    redis,
+                    only,
+                    stores,
+                    timing,
+                    windows.keys,
+                    windows.valueBytes,
+                    fillKeys,
+                    windows.markdown,
+                    folder(windows.folder));
+            return new ApplicationsBenchmark(options, System.err).run(System.out) ? 0 : 1;
         }
     }
 

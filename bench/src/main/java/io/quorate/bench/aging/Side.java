@@ -32,7 +32,8 @@ final class Side implements AutoCloseable {
             List<Integer> its = ports.subList(i * each, (i + 1) * each);
             ServerCommand command = options.nodes() == 1
                     ? ServerCommand.quorate(options.launcher()).with(List.of("--admin-port", "-1"))
-                    : ServerCommand.member(options.launcher(), "n" + (i + 1), join, its.get(1), its.get(2), its.get(3));
+                    : ServerCommand.member(options.launcher(), "n" + (i + 1), join, its.get(1), its.get(2), its.get(3))
+                            .with(List.of(ServerCommand.SPREAD));
             servers.add(ServerProcess.launch(command, Durability.FSYNC, options.folder(), its.getFirst()));
         }
     }

@@ -22,12 +22,12 @@ final class Launch {
         boolean holds() throws IOException;
     }
 
-    interface Completion {
-        Store complete(List<ServerProcess> servers) throws IOException;
+    interface Completion<T> {
+        T complete(List<ServerProcess> servers) throws IOException;
     }
 
     /// Starts all processes, waits until each is ready, and creates a store from them.
-    static Store all(int count, Start start, ServerProcess.Probe probe, Completion completion) throws IOException {
+    static <T> T all(int count, Start start, ServerProcess.Probe probe, Completion<T> completion) throws IOException {
         List<ServerProcess> servers = new ArrayList<>();
         try {
             for (int i = 0; i < count; i++) servers.add(start.start(i));

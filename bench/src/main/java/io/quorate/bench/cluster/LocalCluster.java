@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
 
 /// Nodes of Quorate on this machine, named n1, n2 and so on, which grow and shrink. Clients use the plain ports of the
 /// first three.
-final class LocalCluster implements AutoCloseable {
+public final class LocalCluster implements AutoCloseable {
     private static final int NODES = 3;
     private static final int ANSWER_MILLIS = 3_600_000;
     private static final int PORTS_A_NODE = 4;
 
     /// A row of `TABLE PARTITIONS`.
-    record Part(String leader, long keyCount, long rate) {}
+    public record Part(String leader, long keyCount, long rate) {}
 
     private final String launcher;
     private final Path folder;
@@ -39,13 +39,13 @@ final class LocalCluster implements AutoCloseable {
     private final List<ServerProcess> servers = new ArrayList<>();
     private final String join;
 
-    /// Three nodes with default settings.
+    /// Three nodes whose tables begin with 64 partitions.
     LocalCluster(String launcher, Path folder) throws IOException {
-        this(launcher, folder, Collections.nCopies(NODES, List.of()));
+        this(launcher, folder, Collections.nCopies(NODES, List.of(ServerCommand.SPREAD)));
     }
 
     /// @param arguments further ones for each node
-    LocalCluster(String launcher, Path folder, List<List<String>> arguments) throws IOException {
+    public LocalCluster(String launcher, Path folder, List<List<String>> arguments) throws IOException {
         this.launcher = launcher;
         this.folder = folder;
         List<Integer> ports = Ports.free(arguments.size() * PORTS_A_NODE);
@@ -71,7 +71,7 @@ final class LocalCluster implements AutoCloseable {
 
     /// Starts a node that has no data yet, and returns its name.
     String join() throws IOException {
-        launch(Ports.free(PORTS_A_NODE), List.of());
+        launch(Ports.free(PORTS_A_NODE), List.of(ServerCommand.SPREAD));
         String name = "n" + servers.size();
         Launch.await(
                 name + " to join", () -> String.valueOf(call("NODE REPORT")).contains('"' + name + '"'));
@@ -86,7 +86,7 @@ final class LocalCluster implements AutoCloseable {
         }
     }
 
-    List<Part> parts(String table) throws IOException {
+    public List<Part> parts(String table) throws IOException {
         List<Part> parts = new ArrayList<>();
         for (Object each : (List<?>) Objects.requireNonNull(call("TABLE PARTITIONS " + table))) {
             List<?> pairs = (List<?>) each;
@@ -101,7 +101,7 @@ final class LocalCluster implements AutoCloseable {
     }
 
     /// @param number from 1
-    ServerProcess node(int number) {
+    public ServerProcess node(int number) {
         return servers.get(number - 1);
     }
 
@@ -137,7 +137,7 @@ final class LocalCluster implements AutoCloseable {
     }
 
     /// True while keys or replicas move.
-    boolean isMoving() throws IOException {
+    public boolean isMoving() throws IOException {
         return !List.of().equals(call("TABLE MOVES"))
                 || String.valueOf(call("NODE REPORT")).replace(" ", "").contains("\"in-place\":false");
     }

@@ -75,7 +75,8 @@ final class QuorateNodes implements RespStore.Routes {
     }
 
     private ServerProcess launch(String launcher, Place place, String join, Path folder) throws IOException {
-        var command = ServerCommand.member(launcher, place.name, join, place.direct, place.admin, place.peer);
+        var command = ServerCommand.member(launcher, place.name, join, place.direct, place.admin, place.peer)
+                .with(List.of(ServerCommand.SPREAD));
         return ServerProcess.launch(command, Durability.FSYNC, folder, place.port);
     }
 
@@ -84,6 +85,8 @@ final class QuorateNodes implements RespStore.Routes {
                 "the leaders of all slots",
                 () -> SlotMap.of(address(places.getFirst().direct)).isWhole(places.size()));
         try (var client = new RespClient(address(places.getFirst().port), ANSWER_MILLIS)) {
+            // Transactions are to cross partitions. A baseline that cannot gather keys refuses the setting.
+            client.ask("CONFIG", "SET", "gather", "manual");
             client.call("TABLE", "CREATE", BUFFERED, "durability=buffered");
             for (int i = 0; i < settings.idleTables(); i++) {
                 client.call(("TABLE CREATE idle" + i + " " + PLACEMENTS.get(i)).split(" ", -1));

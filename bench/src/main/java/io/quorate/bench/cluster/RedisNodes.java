@@ -9,13 +9,13 @@ import io.quorate.bench.peer.ServerProcess;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Redis on several nodes, with replication or as Redis Cluster.
-final class RedisNodes {
+public final class RedisNodes {
     private static final int COUNT = 3;
     private static final int ANSWER_MILLIS = 2_000;
 
@@ -23,21 +23,31 @@ final class RedisNodes {
 
     /// A primary with two replicas; each write waits for one replica.
     static Store replicated(Durability durability, Settings settings) throws IOException {
+        return replicated(ServerCommand.REDIS, durability, settings.folder(), servers -> {
+            var routes = new ToOne(servers.getFirst().address(), KeySpace.of(settings.keys()));
+            return filled(new RespStore(servers, routes, settings.valueBytes(), true));
+        });
+    }
+
+    /// An empty primary, followed by its two replicas. Each syncs every write.
+    public static List<ServerProcess> replicated(ServerCommand redis, Path folder) throws IOException {
+        return replicated(redis, Durability.FSYNC, folder, servers -> servers);
+    }
+
+    private static <T> T replicated(
+            ServerCommand redis, Durability durability, Path folder, Launch.Completion<T> completion)
+            throws IOException {
         List<Integer> ports = Ports.free(COUNT);
-        KeySpace keys = KeySpace.of(settings.keys());
-        var primary = new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.getFirst());
+        ServerCommand replica = redis.with(List.of("--replicaof", "127.0.0.1 " + ports.getFirst()));
         return Launch.all(
                 COUNT,
-                i -> {
-                    List<String> words = new ArrayList<>(ServerCommand.REDIS.words());
-                    if (i > 0) words.addAll(List.of("--replicaof", "127.0.0.1 " + ports.getFirst()));
-                    return ServerProcess.launch(
-                            new ServerCommand("redis", words), durability, settings.folder(), ports.get(i));
-                },
+                i -> ServerProcess.launch(i == 0 ? redis : replica, durability, folder, ports.get(i)),
                 ServerProcess::answersPing,
                 servers -> {
-                    Launch.await("both replicas", () -> hasReplicas(primary));
-                    return filled(new RespStore(servers, new ToOne(primary, keys), settings.valueBytes(), true));
+                    Launch.await(
+                            "both replicas",
+                            () -> hasReplicas(servers.getFirst().address()));
+                    return completion.complete(servers);
                 });
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.bench.cluster;
 
 import io.quorate.bench.figures.Machine;
+import io.quorate.bench.peer.ServerCommand;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -65,7 +66,13 @@ public final class RegionsBenchmark {
     private static List<List<String>> arguments(String compresses) {
         return REGIONS.stream()
                 .map(region -> List.of(
-                        "--region", region, "--set", "peer-faults=yes", "--set", "region-compression=" + compresses))
+                        ServerCommand.SPREAD,
+                        "--region",
+                        region,
+                        "--set",
+                        "peer-faults=yes",
+                        "--set",
+                        "region-compression=" + compresses))
                 .toList();
     }
 

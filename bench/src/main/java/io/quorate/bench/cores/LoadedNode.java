@@ -76,6 +76,7 @@ public final class LoadedNode {
                 "name=n1",
                 "data=" + data,
                 "shards=" + shardCount,
+                "initial-partitions=64",
                 "port=" + ports.get(0),
                 "direct-port=" + ports.get(1),
                 "peer-port=" + ports.get(2),

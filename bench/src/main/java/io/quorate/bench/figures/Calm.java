@@ -19,11 +19,18 @@ public final class Calm {
 
     /// @param servers the servers that are not measured
     public static void await(Collection<ServerProcess> servers) throws IOException {
+        await(servers, 1);
+    }
+
+    /// As above, for so many stores that their cost at rest adds up.
+    ///
+    /// @param allowances multiple of the usual processor time that does not matter
+    public static void await(Collection<ServerProcess> servers, int allowances) throws IOException {
         Duration before = cpuTime(servers);
         for (int step = 0; step < STEPS_MAX && !servers.isEmpty(); step++) {
             sleep();
             Duration now = cpuTime(servers);
-            if (Sample.seconds(now.minus(before)) <= CORES_MAX * Sample.seconds(STEP)) return;
+            if (Sample.seconds(now.minus(before)) <= allowances * CORES_MAX * Sample.seconds(STEP)) return;
             before = now;
         }
     }

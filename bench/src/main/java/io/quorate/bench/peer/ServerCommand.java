@@ -33,6 +33,9 @@ public record ServerCommand(String name, List<String> words) {
     /// Apache Kvrocks with its defaults: it logs each write, and does not sync.
     public static final ServerCommand KVROCKS = parse("kvrocks", "kvrocks --bind 127.0.0.1 --port {port} --dir {data}");
 
+    /// The argument with which the tables of a new cluster begin with 64 partitions.
+    public static final String SPREAD = "--set=initial-partitions=64";
+
     public ServerCommand {
         words = List.copyOf(words);
         for (String place : List.of("{port}", "{data}")) {

@@ -229,6 +229,9 @@ public final class ClusterProcesses implements AutoCloseable {
         if (hasTls) words.add("--port=-1");
         // Only this machine reaches a network namespace of our own.
         if (!site.before().isEmpty()) words.add("--no-protected-mode");
+        // Faults and tests are to meet requests that cross partitions. Earlier versions always begin with 64.
+        if (classPaths[node].equals(System.getProperty("java.class.path")))
+            words.addAll(List.of("--set=initial-partitions=64", "--set=gather=manual"));
         words.addAll(options);
         for (String assignment : SMALL) words.add("--set=" + assignment);
         nodes[node] = NodeProcess.start(site.before(), flags, classPaths[node], words, log(node), _ -> {});

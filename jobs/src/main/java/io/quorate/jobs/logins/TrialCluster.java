@@ -33,7 +33,8 @@ final class TrialCluster implements AutoCloseable {
     private TrialCluster(Path folder, int port) throws IOException {
         this.folder = folder;
         this.port = port;
-        process = dev("--chaos", "--port", Integer.toString(port)).start();
+        process = dev("--chaos", "--partition=hash", "--port", Integer.toString(port))
+                .start();
         Runtime.getRuntime().addShutdownHook(hook);
     }
 

@@ -1,0 +1,91 @@
+package io.quorate.bench.applications;
+
+import io.quorate.bench.cluster.LocalCluster;
+import io.quorate.bench.figures.FigureTable;
+import io.quorate.bench.figures.Figures;
+import io.quorate.bench.figures.Sample;
+import io.quorate.server.client.RespClient;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.stream.LongStream;
+
+/// Follows the rate of an application while other keys make its table split.
+final class Fill {
+    private static final int PIPELINE = 2_000;
+    private static final int ANSWER_MILLIS = 120_000;
+    /// Moves that last longer after the last key are stuck.
+    private static final Duration MOVES_MAX = Duration.ofMinutes(15);
+
+    private Fill() {}
+
+    /// Writes the keys, and goes on until nothing has moved for a quarter of the time to settle.
+    ///
+    /// @param table receives a row for each phase: its name, its seconds, and the rate
+    static void measure(
+            Application application,
+            Deployment store,
+            ApplicationsOptions options,
+            FigureTable table,
+            PrintStream progress)
+            throws IOException, InterruptedException {
+        LocalCluster cluster = store.cluster().orElseThrow();
+        var writer = new FutureTask<>(() -> write(store.entry().address(), options));
+        Thread.ofPlatform().daemon().name("fill").start(writer);
+        Map<String, Application.Work> phases = new LinkedHashMap<>();
+        double calmSeconds = 0;
+        boolean wasMoving = false;
+        try {
+            while (calmSeconds < Sample.seconds(options.timing().settle()) / 4) {
+                boolean isFilling = !writer.isDone();
+                if (!isFilling && System.nanoTime() - writer.get() > MOVES_MAX.toNanos() && wasMoving)
+                    throw new IOException("the moves did not end within " + MOVES_MAX.toMinutes() + " minutes");
+                Application.Work work = application.run(options.timing().window());
+                boolean isMoving = cluster.isMoving();
+                List<LocalCluster.Part> parts = cluster.parts(Deployment.TABLE);
+                String phase = (isFilling ? "filling, " : "filled, ")
+                        + (isMoving || wasMoving ? "during moves" : "partitions: " + parts.size());
+                phases.merge(phase, work, Application.Work::plus);
+                progress.printf(
+                        Locale.ROOT,
+                        "%s, %,d keys: %s/s%n",
+                        phase,
+                        parts.stream().mapToLong(LocalCluster.Part::keyCount).sum(),
+                        Figures.rate(work.rate()));
+                calmSeconds = isFilling || isMoving ? 0 : calmSeconds + work.seconds();
+                wasMoving = isMoving;
+            }
+        } catch (ExecutionException failure) {
+            throw new IOException("the other keys were not written: " + failure.getMessage(), failure);
+        } finally {
+            writer.cancel(true);
+            phases.forEach((phase, work) ->
+                    table.add(List.of(phase, Figures.figure("%.0f", work.seconds()), Figures.rate(work.rate()))));
+        }
+    }
+
+    /// Writes the keys, and returns the time of the last reply, by [System#nanoTime].
+    private static long write(InetSocketAddress node, ApplicationsOptions options) throws IOException {
+        String value = "v".repeat(options.valueBytes());
+        try (var client = new RespClient(node, ANSWER_MILLIS)) {
+            for (long first = 0; first < options.fillKeys() && !Thread.interrupted(); first += PIPELINE) {
+                List<String[]> requests = LongStream.range(first, Math.min(first + PIPELINE, options.fillKeys()))
+                        .mapToObj(number -> new String[] {"SET", "other:" + number, value})
+                        .toList();
+                client.send(requests);
+                for (String[] request : requests) {
+                    Object reply = client.receive();
+                    if (!"OK".equals(reply)) throw new IOException("SET " + request[1] + ": " + reply);
+                }
+            }
+        }
+        return System.nanoTime();
+    }
+}

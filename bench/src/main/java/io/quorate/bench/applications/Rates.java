@@ -1,0 +1,50 @@
+package io.quorate.bench.applications;
+
+import io.quorate.bench.figures.FigureTable;
+import io.quorate.bench.figures.Figures;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The rates of all windows, by row and store.
+final class Rates {
+    private final Map<String, Map<Layout, List<Double>>> rows = new LinkedHashMap<>();
+
+    void add(String row, Layout store, double rate) {
+        rows.computeIfAbsent(row, _ -> new EnumMap<>(Layout.class))
+                .computeIfAbsent(store, _ -> new ArrayList<>())
+                .add(rate);
+    }
+
+    /// A column for each store, and one for the ratio of the first store to each other one.
+    FigureTable table(List<Layout> stores) {
+        List<Layout> others = stores.stream().skip(1).toList();
+        List<String> header = new ArrayList<>(List.of("a second"));
+        for (Layout store : stores) header.add(Names.of(store));
+        for (Layout store : others) header.add("x " + Names.of(store));
+        var table = new FigureTable(header.toArray(String[]::new));
+        rows.forEach((row, rates) -> {
+            List<String> cells = new ArrayList<>(List.of(row));
+            for (Layout store : stores) cells.add(text(rates.getOrDefault(store, List.of())));
+            double first = median(rates.getOrDefault(stores.getFirst(), List.of()));
+            for (Layout store : others)
+                cells.add(Figures.figure("%.2f", first / median(rates.getOrDefault(store, List.of()))));
+            table.add(cells);
+        });
+        return table;
+    }
+
+    /// The median; of an even number of rates the lower one, and of none NaN.
+    static double median(List<Double> rates) {
+        return rates.stream().sorted().skip((rates.size() - 1) / 2).findFirst().orElse(Double.NaN);
+    }
+
+    private static String text(List<Double> rates) {
+        if (rates.isEmpty()) return "-";
+        return Figures.rate(median(rates)) + " [" + Figures.rate(Collections.min(rates)) + "-"
+                + Figures.rate(Collections.max(rates)) + "]";
+    }
+}
