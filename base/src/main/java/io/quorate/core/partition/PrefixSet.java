@@ -104,7 +104,7 @@ public final class PrefixSet {
 
     public PrefixSet without(Collection<String> prefixes) {
         SortedMap<String, GatherMode> fewer = new TreeMap<>(origins);
-        prefixes.forEach(fewer::remove);
+        fewer.keySet().removeIf(prefixes::contains);
         return new PrefixSet(fewer);
     }
 

@@ -95,7 +95,7 @@ record GatherCommands(Supplier<TableCatalog> catalog, Function<String, Table> fi
             if (owner.spread().isSalted())
                 throw new Refusal("ERR table '" + owner.name()
                         + "' has salt, which keeps the parts of its keys apart: use a table without");
-            if (!isBeside(owner, table))
+            if (!isBeside(table, owner))
                 throw new Refusal("ERR '" + shown + "' begins keys of table '" + owner.name()
                         + "', which lies in other partitions than table '" + table.name() + "': name that table");
         }
@@ -165,7 +165,7 @@ record GatherCommands(Supplier<TableCatalog> catalog, Function<String, Table> fi
     }
 
     private static boolean isBeside(Table table, Table other) {
-        return table.quorum().isEmpty() && table.placement().equals(other.placement());
+        return other.quorum().isEmpty() && table.placement().equals(other.placement());
     }
 
     private Reply list() {
@@ -182,7 +182,7 @@ record GatherCommands(Supplier<TableCatalog> catalog, Function<String, Table> fi
                     .forEach((prefix, origin) -> all.add(new Reply.Pairs(List.of(
                             Reply.bulk("table"),
                                     Reply.bulk(namedBy(prefix)
-                                            .filter(its -> isBeside(its, table))
+                                            .filter(its -> isBeside(table, its))
                                             .orElse(table)
                                             .name()),
                             Reply.bulk("prefix"), Reply.bulk(KeySpan.bytes(prefix)),
