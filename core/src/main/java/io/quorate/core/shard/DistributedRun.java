@@ -10,6 +10,7 @@ import io.quorate.core.shard.request.Verdict;
 record DistributedRun(Features features, Responder responder) implements Run {
     @Override
     public Verdict begin(Request request) {
+        features.sampler.crosses(request);
         return features.spanning.requests.hold(request);
     }
 

@@ -87,6 +87,7 @@ record RequestDispatcher(
         Verdict verdict = admission.admit(request);
         if (request.isExec() || request.command().isScripting()) verdict = noteScripts(request, verdict);
         if (verdict.goesOn()) verdict = router.route(request);
+        if (verdict == ROUTED) features.sampler.arrives(request);
         if (verdict == ROUTED) verdict = features.order.follow(request);
         if (verdict == ROUTED) start(shared.begunBy(request));
         else if (verdict instanceof Verdict.Answer(var reply)) shard.gate().answer(connection, reply);

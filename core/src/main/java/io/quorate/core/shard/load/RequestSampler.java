@@ -9,6 +9,7 @@ import io.quorate.core.rpc.Timers;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Invocation;
 import io.quorate.core.shard.request.Request;
@@ -22,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Samples the requests that a shard of a cluster carries out, with all their keys, undeclared ones too.
 ///
@@ -36,13 +39,23 @@ public final class RequestSampler {
     /// Bounds the stride while no controller takes the samples.
     private static final int STRIDE_MAX = 1 << 16;
 
+    /// A transaction counts once for each such time that it takes. Between regions, a queue never reaches ten a second.
+    private static final long SLOW_NANOS = 100_000_000;
+
+    private static final int SLOW_COUNT_MAX = 20;
+    private static final Tag<Long> BEGAN = new Tag<>();
+
     private final Timers timers;
     private final Partitions partitions;
     private final SplittableRandom random = new SplittableRandom(0);
     private final Kind spanning = new Kind();
     private final Kind compound = new Kind();
     private final Kind plain = new Kind();
+    private final Kind pairs = new Kind();
     private long sinceNanos;
+
+    /// The last request, if it is a write whose successor is to be sampled with it; else null.
+    private @Nullable Request leading;
 
     /// True from the first [#take] on, which a single node never calls.
     private boolean isOn;
@@ -66,8 +79,8 @@ public final class RequestSampler {
             stride = Math.min(2 * stride, STRIDE_MAX);
         }
 
-        void moveTo(SampledRequests all) {
-            for (SampledRequests.Entry entry : entries) all.add(entry, stride);
+        void moveTo(SampledRequests all, Predicate<SampledRequests.Entry> counts) {
+            for (SampledRequests.Entry entry : entries) if (counts.test(entry)) all.add(entry, stride);
             stride = Math.max(1, entries.size() * stride / REQUESTS_MAX);
             skipCount = Math.min(skipCount, stride - 1);
             entries.clear();
@@ -93,6 +106,30 @@ public final class RequestSampler {
     public RequestSampler(Timers timers, Partitions partitions) {
         this.timers = timers;
         this.partitions = partitions;
+    }
+
+    /// Learns of a routed request. Two neighbouring writes of a pipeline count as one request, if they nearly always
+    /// come together: in different partitions, the second waits for the first.
+    public void arrives(Request request) {
+        Request before = leading;
+        leading = null;
+        Connection connection = request.connection();
+        if (!isOn
+                || !request.hasTarget()
+                || !request.target().mayWrite()
+                || request.isExec()
+                || !connection.keepsOrder()) return;
+        if (before != null && before.connection().equals(connection) && connection.heldCount() > 0) {
+            var used = new Used(pairs, new LinkedHashMap<>());
+            used.addDeclared(List.of(before.invocation(), request.invocation()));
+            add(used, request, partitions.several(request.target()));
+        }
+        if (pairs.isDue()) leading = request;
+    }
+
+    /// Learns of an attempt of a transaction over partitions.
+    public void crosses(Request request) {
+        if (isOn && !request.command().is(Command.Flag.BLOCKING)) request.state(BEGAN, timers::monotonicNanos);
     }
 
     /// Decides whether a run is sampled.
@@ -126,12 +163,14 @@ public final class RequestSampler {
         Collection<byte[]> keys = used.bySlot().values();
         if (keys.isEmpty()) return;
         Connection connection = request.connection();
+        Long began = request.find(BEGAN);
+        int cost = began == null ? 1 : Math.clamp((timers.monotonicNanos() - began) / SLOW_NANOS, 1, SLOW_COUNT_MAX);
         used.kind()
                 .add(new SampledRequests.Entry(
                         placementOf(keys),
                         target.number(),
                         keys.stream().map(PrefixSet::nameOf).toList(),
-                        target.mayWrite() || request.command().is(Command.Flag.BLOCKING),
+                        target.mayWrite() || request.command().is(Command.Flag.BLOCKING) ? cost : 0,
                         connection.heldCount() > 0
                                 && (connection.isNode()
                                         ? partitions.pipelineOrder() == PipelineOrder.CONNECTION
@@ -159,7 +198,9 @@ public final class RequestSampler {
     /// The samples since the last call.
     public SampledRequests take() {
         var all = new SampledRequests(timers.monotonicNanos() - sinceNanos);
-        for (Kind kind : List.of(spanning, compound, plain)) kind.moveTo(all);
+        for (Kind kind : List.of(spanning, compound, plain)) kind.moveTo(all, _ -> true);
+        pairs.moveTo(all, SampledRequests.fixedPairs(pairs.entries));
+        leading = null;
         sinceNanos = timers.monotonicNanos();
         isOn = true;
         return all;

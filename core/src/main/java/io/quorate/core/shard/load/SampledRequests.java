@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 
 /// The sampled requests of one shard in a few seconds, and the parts of a [UseReport] that follow from them.
 public final class SampledRequests {
-    /// A name may be sampled so often by chance, unless all requests are sampled.
+    /// A name may be sampled so often by chance, which matters if each sample counts several times.
     private static final int CHANCE_COUNT = 5;
 
     /// Fewest samples from which a common beginning is taken.
@@ -42,16 +43,11 @@ public final class SampledRequests {
     /// @param placement the one by hash with all its keys; 0 if there is none
     /// @param partition negative for a transaction over several
     /// @param names those of its keys, one for each slot
-    /// @param holdsKeys whether it writes or blocks
+    /// @param cost 0 unless it writes or blocks; more than 1 for a slow transaction
     /// @param isOrdered whether it would have to wait for an earlier request to another partition
     /// @param origin the node of its client; empty for this one
     record Entry(
-            int placement,
-            int partition,
-            List<String> names,
-            boolean holdsKeys,
-            boolean isOrdered,
-            Optional<NodeId> origin) {
+            int placement, int partition, List<String> names, int cost, boolean isOrdered, Optional<NodeId> origin) {
         boolean isJoint() {
             return names.size() > 1;
         }
@@ -77,6 +73,23 @@ public final class SampledRequests {
                 byName.computeIfAbsent(name, _ -> new BitSet()).set(all.size());
         }
         all.add(new Weighed(entry, weight));
+    }
+
+    /// Selects the pairs of names that are frequent, and of which one seldom comes with another partner. On a
+    /// connection that many callers share, other neighbours meet by chance.
+    static Predicate<Entry> fixedPairs(List<Entry> pairs) {
+        Map<List<String>, Integer> pairCounts = new LinkedHashMap<>();
+        Map<String, Integer> nameCounts = new TreeMap<>();
+        for (Entry pair : pairs) {
+            pairCounts.merge(pair.names(), 1, Integer::sum);
+            for (String name : pair.names()) nameCounts.merge(name, 1, Integer::sum);
+        }
+        return pair -> {
+            int count = pairCounts.getOrDefault(pair.names(), 0);
+            return pair.isJoint()
+                    && count > CHANCE_COUNT
+                    && pair.names().stream().anyMatch(name -> 3 * count > 2 * nameCounts.getOrDefault(name, 0));
+        };
     }
 
     private List<Weighed> at(BitSet its, Predicate<Entry> counts) {
@@ -108,9 +121,13 @@ public final class SampledRequests {
             for (BitSet its : frequent) {
                 var fresh = (BitSet) its.clone();
                 fresh.andNot(explained);
-                List<Weighed> requests = at(fresh, entry -> entry.isJoint() && entry.holdsKeys());
-                boolean isExact = requests.stream().allMatch(each -> each.weight() == 1);
-                long rate = rateOf(requests.stream().skip(isExact ? 0 : CHANCE_COUNT));
+                List<Weighed> requests = at(fresh, entry -> entry.isJoint() && entry.cost() > 0);
+                boolean isExact = requests.stream()
+                        .allMatch(each -> each.weight() == 1 && each.entry().cost() == 1);
+                long rate = rateOf(requests.stream()
+                        .skip(isExact ? 0 : CHANCE_COUNT)
+                        .map(each -> new Weighed(
+                                each.entry(), each.weight() * each.entry().cost())));
                 if (requests.size() < SAMPLES_MIN || rate == 0 || groups.size() == GROUPS_MAX) continue;
                 explained.or(its);
                 List<String> prefixes = prefixesOf(requests);

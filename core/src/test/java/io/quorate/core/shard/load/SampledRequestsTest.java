@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SampledRequestsTest {
@@ -19,15 +20,14 @@ class SampledRequestsTest {
 
     private final SampledRequests sample = new SampledRequests(1_000_000_000);
     private final SplittableRandom random = new SplittableRandom(1);
-    private boolean holdsKeys = true;
+    private int cost = 1;
     private boolean isOrdered;
     private Optional<NodeId> origin = Optional.empty();
 
     private void add(int count, int weight, IntFunction<String> names) {
         for (int i = 0; i < count; i++)
             sample.add(
-                    new SampledRequests.Entry(
-                            1, 7, List.of(names.apply(i).split(" ", -1)), holdsKeys, isOrdered, origin),
+                    new SampledRequests.Entry(1, 7, List.of(names.apply(i).split(" ", -1)), cost, isOrdered, origin),
                     weight);
     }
 
@@ -56,7 +56,7 @@ class SampledRequestsTest {
                         .distinct()
                         .mapToObj(i -> "key:" + i)
                         .collect(Collectors.joining(" ")));
-        holdsKeys = false;
+        cost = 0;
         add(100, 1, _ -> "a b");
         assertThat(groups()).isEmpty();
     }
@@ -95,5 +95,26 @@ class SampledRequestsTest {
         assertThat(sample.clients(SELF)).isEmpty();
         add(30, 1, _ -> "k");
         assertThat(sample.clients(SELF)).containsEntry(7, origin.orElseThrow());
+    }
+
+    @Test
+    void slowTransactionsCountMore() {
+        cost = 20;
+        add(8, 1, _ -> "a b");
+        assertThat(sample.groups(_ -> PrefixSet.NONE)).containsExactly(new UseReport.Group(1, List.of("a", "b"), 60));
+    }
+
+    @Test
+    void onlyFixedNeighboursOfAPipelineAreUsedTogether() {
+        List<SampledRequests.Entry> pairs = IntStream.range(0, 250)
+                .mapToObj(i -> i % 5 == 0
+                        ? List.of("queues", "queue:" + i % 2)
+                        : List.of("k" + random.nextInt(4), "k" + random.nextInt(4)))
+                .map(names -> new SampledRequests.Entry(1, -1, names, 1, true, origin))
+                .toList();
+        assertThat(pairs)
+                .filteredOn(SampledRequests.fixedPairs(pairs))
+                .hasSize(50)
+                .allMatch(pair -> pair.names().contains("queues"));
     }
 }
