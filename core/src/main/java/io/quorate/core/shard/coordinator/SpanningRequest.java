@@ -2,7 +2,6 @@ package io.quorate.core.shard.coordinator;
 
 import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 
-import io.quorate.core.collection.Making;
 import io.quorate.core.command.Continuation;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
@@ -33,7 +32,6 @@ import io.quorate.core.store.Page;
 import io.quorate.core.store.RowGate;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
-import io.quorate.core.store.TooLargeException;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.time.HybridTime;
 import io.quorate.core.txn.Generations;
@@ -44,7 +42,6 @@ import io.quorate.core.txn.TxnMessage;
 import io.quorate.core.txn.TxnMessage.Why;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -62,12 +59,6 @@ import org.jspecify.annotations.Nullable;
 
 /// A request over several partitions, through all its attempts. Its runs read the rows of the present attempt.
 final class SpanningRequest implements RowSource {
-    /// Most times that a [Build] starts again because its keys have changed. Their writers wait during each.
-    private static final int RESTARTS_MAX = 8;
-
-    private static final Reply RESTARTED = Reply.error("TRYAGAIN keys of this request kept expiring or moving while it"
-            + " built a large value: nothing was done (leave keys with a short TTL out of the request)");
-
     /// Silence of this node after which a hold ends. It doubles when one has: a large request keeps the node busy.
     private static final int PATIENCE_MILLIS = 700;
 
@@ -100,13 +91,7 @@ final class SpanningRequest implements RowSource {
     private @Nullable RemoteRows rows;
     private Collection<Part> parts = List.of();
 
-    /// The value that is built in pieces, until it is installed; null if there is none.
-    private @Nullable Build build;
-
-    private int restartCount;
-
-    /// The values of that build and of the earlier ones; null once a `MULTI` or a script has to build them whole.
-    private @Nullable Prebuilt prebuilt = new Prebuilt();
+    private final Builds builds;
 
     /// True if the present attempt checks reservations, and has found one of them or a watch broken.
     private boolean isStale;
@@ -140,6 +125,7 @@ final class SpanningRequest implements RowSource {
         this.owner = owner;
         this.shard = shard;
         this.request = request;
+        builds = new Builds(owner, shard, known.keySet());
         mayWrite = MultiState.mayWrite(request);
         beganNanos = shard.env().monotonicNanos();
         for (Invocation part : MultiState.partsOf(request)) {
@@ -192,10 +178,9 @@ final class SpanningRequest implements RowSource {
         if (isStale) {
             isStale = false;
             patienceMillis = Math.min(2 * patienceMillis, PATIENCE_MILLIS_MAX);
-            boolean isHopeless = build != null && ++restartCount > RESTARTS_MAX;
-            dropBuild();
+            boolean isHopeless = !builds.restart();
             release();
-            if (isHopeless) return new Verdict.Refuse(RESTARTED);
+            if (isHopeless) return new Verdict.Refuse(Builds.RESTARTED);
         }
         if (attempt != null) return CONTINUE;
         return await(() -> {
@@ -249,7 +234,7 @@ final class SpanningRequest implements RowSource {
                     : request.options().withKeys(MultiState.keysOf(request));
             if (!keys.isEmpty()) its.keepTokenWith(keys.getFirst());
             known.forEach((row, isWhole) -> its.need(row, isWhole, wanted));
-            if (build != null) build.watchIn(its, wanted);
+            builds.watchIn(its, wanted);
             if (!request.isExec()) return;
             MultiState.of(request.connection())
                     .tokens()
@@ -272,7 +257,7 @@ final class SpanningRequest implements RowSource {
         next = () -> then.accept(null);
         if (its.all() == null && missed.rows().contains(RowGate.ALL_KEYS)) {
             isAboutAll = true; // a hold cannot grow to the whole partition
-            dropBuild();
+            builds.drop();
             release();
             shard.env().schedule(0, this::goOn);
             return;
@@ -384,7 +369,7 @@ final class SpanningRequest implements RowSource {
         long time = its.time();
         its.take(needs, shown);
         if (its.time() != time) version++;
-        if (shown.isWatchBroken() && build != null) isStale = true;
+        if (shown.isWatchBroken() && builds.isUnderWay()) isStale = true;
         else if (shown.isWatchBroken() && shard.rules().hold(Rule.WATCH_IS_CHECKED_UNDER_HOLD))
             MultiState.of(request.connection()).breakWatch();
     }
@@ -395,7 +380,7 @@ final class SpanningRequest implements RowSource {
         long time = its.time() != 0
                 ? its.time()
                 : HybridTime.inEra(shard.partitions().era(), shard.env().wallMillis());
-        if (prebuilt != null) prebuilt.beginRun();
+        builds.beginRun();
         return owner.begin(its.fetched(), time).over(its);
     }
 
@@ -419,7 +404,7 @@ final class SpanningRequest implements RowSource {
 
     /// Ends the request without a reply. A commit that may have begun goes on.
     void leave() {
-        dropBuild();
+        builds.drop();
         if (attempt != null && attempt.mayCommit()) return;
         release();
         next = null;
@@ -429,12 +414,12 @@ final class SpanningRequest implements RowSource {
 
     @Override
     public @Nullable Continuation rest() {
-        return build == null ? null : build.rest();
+        return builds.rest();
     }
 
     /// True while the present attempt has reservations in place of holds.
     private boolean isInPieces() {
-        return build != null && build.attempt().equals(attempt);
+        return builds.isReservedBy(attempt);
     }
 
     /// Goes on after a run that has built only a part of a value. Under holds the run is dropped, and a [Build] begins.
@@ -446,38 +431,15 @@ final class SpanningRequest implements RowSource {
             return proceed();
         }
         version++;
-        if (!isInPieces()) {
-            dropBuild();
-            Key destination = Objects.requireNonNull(rest.destination());
-            Build begun = beginBuild(destination);
-            return await(() -> begun.reserve(() -> {
-                begun.offerGeneration();
-                goOn();
-            }));
-        }
-        Build now = Objects.requireNonNull(build);
-        if (execution.transaction().mayGrow()
-                && !owner.haveRoom(
-                        Collections.singleton(now.home()), its.terms().demand().ack()))
-            return new Verdict.Refuse(Backpressure.DISK_FULL);
+        if (!isInPieces()) return await(builds.begin(Objects.requireNonNull(attempt), its, rest, this::goOn));
+        if (!builds.hasRoom(execution.transaction(), its)) return new Verdict.Refuse(Backpressure.DISK_FULL);
         startAfresh();
-        return await(() -> now.append(execution, rest, this::goOn));
-    }
-
-    private Build beginBuild(Key destination) {
-        build = new Build(
-                Objects.requireNonNull(attempt),
-                Objects.requireNonNull(rows),
-                known.keySet(),
-                destination,
-                shard.env().random(),
-                build);
-        return build;
+        return await(() -> builds.append(execution, rest, this::goOn));
     }
 
     @Override
     public @Nullable Prebuilt prebuilt() {
-        return !isAboutAll && Objects.requireNonNull(rows).takesPieces() ? prebuilt : null;
+        return !isAboutAll && Objects.requireNonNull(rows).takesPieces() ? builds.prebuilt() : null;
     }
 
     /// Builds the value that the last run of a `MULTI` or a script has ordered. Then another attempt runs it again.
@@ -485,7 +447,7 @@ final class SpanningRequest implements RowSource {
     /// @return null if the run has left no order
     @Nullable
     Verdict prebuild() {
-        Prebuilt values = prebuilt;
+        Prebuilt values = builds.prebuilt();
         Prebuilt.Order order = values == null ? null : values.takeOrder();
         if (values == null || order == null) return null;
         if (!mayWrite || !values.makesProgress()) {
@@ -493,56 +455,31 @@ final class SpanningRequest implements RowSource {
             return proceed();
         }
         version++;
-        Build begun = beginBuild(order.key());
-        return await(() -> begun.reserve(() -> prebuild(begun, values, order, order.making())));
+        RemoteRows its = Objects.requireNonNull(rows);
+        Runnable onPiece = () -> {
+            startAfresh();
+            stillRuns();
+        };
+        var steps = new Builds.Steps(onPiece, (missing, then) -> fetchRows(its, missing, then), this::endOrder);
+        return await(builds.prebuild(Objects.requireNonNull(attempt), its, order, steps));
     }
 
-    private void prebuild(Build now, Prebuilt values, Prebuilt.Order order, Making rest) {
-        if (!now.equals(build)) return;
-        RemoteRows its = Objects.requireNonNull(rows);
-        startAfresh();
-        stillRuns();
-        if (order.run().mayGrow()
-                && !owner.haveRoom(
-                        Collections.singleton(now.home()), its.terms().demand().ack())) {
-            ending = () -> new Verdict.Refuse(Backpressure.DISK_FULL);
-            goOn();
-            return;
+    private void endOrder(Builds.Outcome outcome) {
+        switch (outcome) {
+            case BUILT -> attempt = null;
+            case DISK_FULL -> ending = () -> new Verdict.Refuse(Backpressure.DISK_FULL);
+            case REFUSED -> buildWhole();
         }
-        try {
-            now.runPiece(order, rest, progress -> {
-                Making left = progress.rest();
-                if (left != null) {
-                    prebuild(now, values, order, left);
-                    return;
-                }
-                values.keep(new Prebuilt.Value(order.inputs(), progress.made()));
-                attempt = null;
-                goOn();
-            });
-        } catch (NotResidentException missing) {
-            fetchRows(its, missing, () -> prebuild(now, values, order, rest));
-        } catch (Refusal | TooLargeException _) { // a whole run finds the reply
-            buildWhole();
-            goOn();
-        }
+        goOn();
     }
 
     private void buildWhole() {
-        dropBuild();
-        prebuilt = null;
+        builds.stopPrebuilding();
         release();
     }
 
     private void stillRuns() {
         if (++stepCount % STEPS_PER_NOTICE == 0) request.connection().client().stillRuns();
-    }
-
-    /// Gives up the reservations. The next run begins the command anew.
-    private void dropBuild() {
-        if (build != null) build.abort();
-        if (prebuilt != null) prebuilt.clear();
-        build = null;
     }
 
     // ---- The end of a run ----
@@ -629,7 +566,7 @@ final class SpanningRequest implements RowSource {
                                     !shares.isEmpty(),
                                     shard.env().monotonicNanos() - beganNanos);
                 parts = now.parts();
-                dropBuild();
+                builds.drop();
                 ending = answer;
                 AllKeys all = its.all();
                 if (all != null && execution.transaction().hasFlushed(Key.headsFrom(0, 0)))
@@ -656,7 +593,7 @@ final class SpanningRequest implements RowSource {
 
     private void failed(Failure failure) {
         if (next == null) return;
-        if (isInPieces() || failure.why() == Why.RESERVED || !failure.mayPass()) dropBuild();
+        if (isInPieces() || failure.why() == Why.RESERVED || !failure.mayPass()) builds.drop();
         if (failure.why() == Why.RESERVED) {
             untilNanos = 0;
             stillRuns();
