@@ -138,7 +138,7 @@ class SpanningBuildStoryTest {
             String all = String.join(";", filling, "SET @a old EX 100", line, reading, "EXISTS @b", "EXPIRETIME @a");
             both.add(ask(1, all.replace("@", tag).split(";", -1)));
         }
-        assertThat(both.getFirst()).as(line).noneMatch(reply -> reply.matches("-[A-Z].*"));
+        assertThat(both.getFirst()).as(line).noneMatch(reply -> reply.matches("[A-Z]{3,} .*"));
         assertThat(both.getFirst()).as(line).isEqualTo(both.getLast());
     }
 
@@ -319,6 +319,29 @@ class SpanningBuildStoryTest {
         assertThat(memberCount(1, "a")).isEqualTo(COUNT);
         assertThat(rowCountAfterAFlush(Rules.without(Rule.CHANGE_RESTARTS_BUILD), 3, "1"))
                 .isGreaterThan(2 * COUNT);
+    }
+
+    /// The replies to a copy whose destination is flushed so many times, each time during a new build.
+    private List<String> copyBesideFlushes(int count) {
+        startWithASet(Rules.ALL);
+        ClusterNode.Session copier = begin("COPY b a REPLACE");
+        for (int i = 0; i < count; i++) {
+            long before = endOfA();
+            cluster.node(3).connect().say("FLUSHALL");
+            assertThat(passUntil(() -> endOfA() >= before + 5 || !copier.heard().isEmpty()))
+                    .isTrue();
+        }
+        cluster.rest();
+        return copier.heard();
+    }
+
+    @Test
+    void aBuildRestartsEightTimesAtMost() {
+        assertThat(copyBesideFlushes(8)).containsExactly("1");
+
+        assertThat(copyBesideFlushes(9)).singleElement().asString().startsWith("TRYAGAIN keys of this request kept");
+        assertThat(ask(2, "EXISTS a", "SREM b m1", "TRANSACTIONS")).containsExactly("0", "1", "[]");
+        assertThat(rowCount(1)).isEqualTo(COUNT - 1);
     }
 
     @Test

@@ -593,6 +593,7 @@ final class SpanningRequest implements RowSource {
 
     private void failed(Failure failure) {
         if (next == null) return;
+        boolean isHopeless = isInPieces() && failure.why() == Why.BROKEN && !builds.restart();
         if (isInPieces() || failure.why() == Why.RESERVED || !failure.mayPass()) builds.drop();
         if (failure.why() == Why.RESERVED) {
             untilNanos = 0;
@@ -603,7 +604,8 @@ final class SpanningRequest implements RowSource {
         long now = shard.env().monotonicNanos();
         if (untilNanos == 0)
             untilNanos = now + TxnLimits.PATIENCE_NANOS - Math.min(failure.waitedNanos(), TxnLimits.PATIENCE_NANOS);
-        if (isRepeated(failure) && now - untilNanos < 0) retryAfter(failure);
+        if (isHopeless) ending = () -> new Verdict.Refuse(Builds.RESTARTED);
+        else if (isRepeated(failure) && now - untilNanos < 0) retryAfter(failure);
         else ending = () -> owner.giveUp(this, failure);
         goOn();
     }
