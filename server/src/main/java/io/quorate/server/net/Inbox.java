@@ -29,7 +29,7 @@ final class Inbox {
 
     /// Has all further messages wait for the reply to the request that runs now.
     void awaitReply() {
-        replyCountWanted = replyCount + connection.heldCount() + 1;
+        replyCountWanted = replyCount + connection.heldReplyCount() + 1;
     }
 
     /// Keeps a message that has to wait for a reply.

@@ -152,7 +152,7 @@ public final class NearCache implements Tracker.Inbox {
 
     @Override
     public int heldCount() {
-        return connection.heldCount();
+        return connection.heldReplyCount();
     }
 
     /// @param keys empty for all keys

@@ -51,6 +51,8 @@ public final class Connection implements Caller {
 
     // The state of the ReplyGate.
     final ArrayDeque<PendingReply> held = new ArrayDeque<>();
+    /// Number of pauses in `held`. The client gets no reply for them.
+    int pauseCount;
 
     @Nullable
     Runnable whenAnswered;
@@ -225,15 +227,20 @@ public final class Connection implements Caller {
 
     /// Number of requests without a reply yet. The caller that reads requests from the network must bound it.
     public int unansweredCount() {
-        return incoming.size() + held.size() + (waitsFor == null ? 0 : 1);
+        return incoming.size() + heldReplyCount() + (waitsFor == null ? 0 : 1);
     }
 
     /// As [#unansweredCount()], without a blocking command and the requests behind it: they are no load.
     public int busyCount() {
-        return waitsFor == WaitReason.DATA || waitsFor == WaitReason.ELSEWHERE ? held.size() : unansweredCount();
+        return waitsFor == WaitReason.DATA || waitsFor == WaitReason.ELSEWHERE ? heldReplyCount() : unansweredCount();
     }
 
     /// Number of replies that may not leave yet.
+    public int heldReplyCount() {
+        return held.size() - pauseCount;
+    }
+
+    /// Number of held replies, and of the pauses among them.
     public int heldCount() {
         return held.size();
     }
@@ -252,5 +259,6 @@ public final class Connection implements Caller {
         isClosed = true;
         incoming.clear();
         held.clear();
+        pauseCount = 0;
     }
 }

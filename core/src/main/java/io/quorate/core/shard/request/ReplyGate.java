@@ -38,6 +38,7 @@ public final class ReplyGate {
             return;
         }
         connection.held.add(held);
+        if (held.isPause()) connection.pauseCount++;
         holding.add(connection);
     }
 
@@ -51,6 +52,7 @@ public final class ReplyGate {
     public void deliver(Connection connection) {
         for (PendingReply first; (first = connection.held.peek()) != null && mayLeave(first); ) {
             connection.held.remove();
+            if (first.isPause()) connection.pauseCount--;
             tell(connection, first);
         }
         PendingReply next = connection.held.peek();

@@ -123,7 +123,7 @@ final class NearClient {
 
         @Override
         public int heldCount() {
-            return connection == null ? 0 : connection.heldCount();
+            return connection == null ? 0 : connection.heldReplyCount();
         }
 
         void leave() {
