@@ -98,6 +98,34 @@ class PublishClusterTest {
         close(subscribers);
     }
 
+    /// On the node that leads the key, the second script runs while the message of the first waits for its commit.
+    @Test
+    void aSubscriberGetsTheMessagesOfItsOwnPipelinedScripts() throws IOException {
+        for (int node = 0; node < NODES; node++) {
+            try (var client = new LineClient(cluster.port(node))) {
+                client.send("HELLO 3\r\nSUBSCRIBE own");
+                while (!client.read(1).equals("own")) {}
+                client.read(1);
+                for (int key = 0; key < 8; key++) {
+                    String script = "EVAL \"redis.call('INCR', KEYS[1]) redis.call('PUBLISH', 'own', 'm')\" 1 n" + key;
+                    assertThat(client.ask(script + "\r\n" + script + "\r\nPING", 17))
+                            .endsWith("+PONG");
+                }
+            }
+        }
+    }
+
+    @Test
+    void aScriptThatPublishesWithoutEndIsRefused() throws IOException {
+        try (var client = new LineClient(cluster.port(0))) {
+            String script = "redis.call('INCR', KEYS[1]) local text = string.rep('x', 100000)"
+                    + " while true do redis.pcall('PUBLISH', 'endless', text) end";
+
+            assertThat(client.ask("EVAL \"" + script + "\" 1 endless", 1)).contains("may publish at most");
+            assertThat(client.ask("EXISTS endless", 1)).isEqualTo(":0");
+        }
+    }
+
     @Test
     void eventsOfAllKeysReachTheSubscribersOfEveryNode() throws IOException {
         List<LineClient> subscribers = clients("PSUBSCRIBE __key*__:event-*", 6);

@@ -583,6 +583,10 @@ public enum Rule {
     MESSAGE_FOLLOWS_WRITES(Part.ORDER, "a message overtakes a forwarded write"),
     /// The message of a script or a `MULTI` leaves only once that is confirmed.
     MESSAGE_AWAITS_COMMIT(Part.ORDER, "a deposed leader publishes the message of a write that is lost"),
+    /// The message of a forwarded request returns to its client's shard on the link of the replies.
+    MESSAGE_RETURNS_WITH_REPLIES(Part.ORDER, "a later message overtakes that of a forwarded request"),
+    /// A forwarded `MULTI` that publishes is not sent again after a silence, even if it writes nothing.
+    MESSAGE_IS_NOT_REPEATED(Part.ORDER, "a MULTI that reads and publishes is sent again after a silence"),
     /// A script never runs beside a request of its connection to another partition.
     SCRIPT_KEEPS_ORDER(Part.ORDER, "a script with an undeclared key is pipelined over partitions"),
     /// Requests share no transaction if a client waits for data in one of their keys.

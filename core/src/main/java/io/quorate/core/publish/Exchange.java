@@ -137,7 +137,7 @@ public final class Exchange {
 
     /// As above, for a request that takes effect now: the message passes its connection's [Outbox].
     public void publish(Connection connection, Kind kind, byte[] channel, byte[] payload) {
-        Outbox.add(connection, () -> {
+        Outbox.add(connection, (long) channel.length + payload.length, () -> {
             Optional<ShardId> origin = connection.client().origin();
             if (origin.isEmpty() || neighbours == null) {
                 publish(kind, channel, payload);

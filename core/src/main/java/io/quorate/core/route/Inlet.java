@@ -80,6 +80,7 @@ final class Inlet {
 
     /// See [io.quorate.core.shard.request.Client#takesBack]. A message does not wait for room, as answers do.
     boolean takesBack(byte[] message) {
+        if (!rules.hold(Rule.MESSAGE_RETURNS_WITH_REPLIES)) return false;
         boolean fits = outflow.bytes() + message.length <= Math.min(bytesMax(), config.messageBytesMax() / 2);
         if (isClosed || !fits || router.level(name.origin().node()) < FeatureLevel.ONE_REDIS) return false;
         outflow.say(Answer.published(message).encoded(), router.nowNanos());

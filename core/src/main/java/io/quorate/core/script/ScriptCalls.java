@@ -13,6 +13,7 @@ import io.quorate.core.command.keyspace.Keyspace;
 import io.quorate.core.shard.script.LongScript;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.NotResidentException;
+import io.quorate.core.store.TooLargeException;
 import io.quorate.core.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,9 @@ final class ScriptCalls implements Calls {
     /// Commands of one run that `MONITOR` and eviction learn of: they are kept until the run has succeeded.
     private static final int SHOWN_MAX = 10_000;
 
+    /// The memory of an argument beside its bytes, estimated.
+    private static final int ARGUMENT_BYTES = 32;
+
     /// Most calls that are repeated for a missing row: about a millisecond. A script with more becomes a long one, or n
     /// missing rows would cost n runs.
     private static final int REPEATED_CALLS_MAX = 500;
@@ -53,6 +57,7 @@ final class ScriptCalls implements Calls {
     private int database;
 
     private long callCount;
+    private long publishedBytes;
     private int shownCount;
     private boolean hasRead;
 
@@ -91,6 +96,7 @@ final class ScriptCalls implements Calls {
         if (isReadOnly && (command.is(Flag.WRITE) || command.is(Flag.MAY_REPLICATE))) return READ_ONLY;
         Reply notHere = whyNotHere(command, arguments);
         if (notHere != null) return notHere;
+        if (command.is(Flag.PUBSUB) && command.is(Flag.MAY_REPLICATE)) countMessage(arguments);
         hasRead |= command.is(Flag.READONLY);
         Execution part = outer.scriptPart(arguments);
         part.select(database);
@@ -107,6 +113,14 @@ final class ScriptCalls implements Calls {
         } catch (Refusal refusal) {
             return refusal.reply();
         }
+    }
+
+    /// Messages stay in memory until the script is committed, so they have the bound of the rows that it reads.
+    private void countMessage(byte[][] arguments) {
+        for (byte[] argument : arguments) publishedBytes += argument.length + ARGUMENT_BYTES;
+        long bytesMax = outer.transaction().readBytesMax();
+        if (publishedBytes > bytesMax)
+            throw TooLargeException.of("may publish at most " + bytesMax + " bytes at a time");
     }
 
     /// Runs a command. A long run waits for the rows that the command misses; any other is dropped.

@@ -285,7 +285,7 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
                 terms.user(),
                 target.number(),
                 requests,
-                target.mayWrite() || publishes(parts),
+                target.mayWrite() || publishes(parts) && shard.rules().hold(Rule.MESSAGE_IS_NOT_REPEATED),
                 watch,
                 refusal,
                 then,

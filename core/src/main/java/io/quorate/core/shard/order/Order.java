@@ -18,6 +18,10 @@ public record Order(ShardContext shard) {
     /// Lets a routed request begin, or pauses it until the earlier ones are answered.
     public Verdict follow(Request request) {
         Connection connection = request.connection();
+        if (connection.heldCount() > 0 && Outbox.isFull(connection)) {
+            shard.scheduler().awaitEarlier(request);
+            return TAKEN;
+        }
         Away away = connection.find(AWAY);
         if (away != null && !away.isEmpty()) {
             if (connection.heldCount() == 0) {

@@ -19,22 +19,39 @@ import org.jspecify.annotations.Nullable;
 public final class Outbox {
     private static final Tag<Outbox> STATE = new Tag<>();
 
+    /// Bytes of waiting messages above which the connection's next request waits: a short script can publish much.
+    private static final long BYTES_MAX = 1 << 20;
+
+    /// The memory of a waiting message beside its channel and payload, estimated.
+    private static final int MESSAGE_BYTES = 64;
+
     /// The messages of one request.
     private static final class Batch {
         final List<Runnable> sends = new ArrayList<>(1);
+        long bytes;
         boolean isSettled;
     }
 
     private final ArrayDeque<Batch> batches = new ArrayDeque<>();
+    /// The bytes of all `batches`.
+    private long bytes;
 
     /// The batch of the run that takes effect now; null if it has published nothing.
     private @Nullable Batch open;
 
     /// Takes a message of the run that takes effect now.
-    public static void add(Connection connection, Runnable send) {
+    ///
+    /// @param bytes those of its channel and payload
+    public static void add(Connection connection, long bytes, Runnable send) {
         Outbox its = connection.state(STATE, Outbox::new);
         if (its.open == null) its.open = new Batch();
         its.open.sends.add(send);
+        its.open.bytes += bytes + MESSAGE_BYTES;
+    }
+
+    static boolean isFull(Connection connection) {
+        Outbox its = connection.find(STATE);
+        return its != null && its.bytes > BYTES_MAX;
     }
 
     /// Sends the messages of a run that has taken effect, once that is confirmed.
@@ -79,12 +96,16 @@ public final class Outbox {
     private Batch close(Batch batch) {
         open = null;
         batches.add(batch);
+        bytes += batch.bytes;
         return batch;
     }
 
     private void settle(Batch batch) {
         batch.isSettled = true;
-        while (!batches.isEmpty() && batches.getFirst().isSettled)
-            batches.remove().sends.forEach(Runnable::run);
+        while (!batches.isEmpty() && batches.getFirst().isSettled) {
+            Batch first = batches.remove();
+            bytes -= first.bytes;
+            first.sends.forEach(Runnable::run);
+        }
     }
 }

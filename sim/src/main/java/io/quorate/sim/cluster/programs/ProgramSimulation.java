@@ -37,7 +37,7 @@ public final class ProgramSimulation {
     public static final List<Rule> RULES = Rule.of(Rule.Part.ORDER);
 
     /// Rules that only a story tests, each with its name. A transcript does not show since when a client has waited,
-    /// and few seeds depose a leader while it publishes.
+    /// and few seeds have a fault just while a request publishes.
     public static final Map<Rule, String> UNIT_TESTED = unitTested();
 
     private static final long STORM_NANOS_MIN = 20_000_000_000L;
@@ -85,6 +85,8 @@ public final class ProgramSimulation {
         Map<Rule, String> stories = new EnumMap<>(Rule.class);
         stories.put(Rule.SHARING_SPARES_WAITERS, "OrderStoryTest.aWaiterGetsTheElementBeforeALaterPopOfThePipeline");
         stories.put(Rule.MESSAGE_AWAITS_COMMIT, "OrderStoryTest.aLostTransactionPublishesNothing");
+        stories.put(Rule.MESSAGE_RETURNS_WITH_REPLIES, "OrderStoryTest.theMessageOfAForwardedRequestKeepsItsPlace");
+        stories.put(Rule.MESSAGE_IS_NOT_REPEATED, "OrderStoryTest.aReadThatPublishesIsNotRepeatedIfItsReplyIsLost");
         return Collections.unmodifiableMap(stories);
     }
 }

@@ -12,6 +12,9 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.PipelineOrder;
 import io.quorate.sim.cluster.harness.Draws;
+import io.quorate.sim.fault.WireMessage;
+import io.quorate.sim.workload.Replies;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -22,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Stories of pipelines over several partitions.
@@ -133,6 +137,81 @@ class OrderStoryTest {
     }
 
     @Test
+    void theMessageOfAForwardedRequestKeepsItsPlace() {
+        needs(Rule.MESSAGE_RETURNS_WITH_REPLIES, rules -> {
+            Story story = story(rules, PipelineOrder.KEY);
+            StoryClient client = StoryClient.atEachShard(story).getFirst();
+            List<Reply> messages = subscribe(client);
+            Runnable release = story.run
+                    .fleet()
+                    .network()
+                    .hold(sent -> sent.protocol() != WireMessage.Protocol.ROUTE && has(sent, "early"));
+            for (int i = 0; i < KEYS; i++)
+                client.ask("MULTI", "INCR k" + i, "PUBLISH c early" + 2 * i, "EXEC", "PUBLISH c " + (2 * i + 1));
+            release.run();
+            story.pass(1);
+
+            assertThat(messages.stream()
+                            .map(message -> numbers(payloadOf(message)).getLast()))
+                    .hasSize(2 * KEYS)
+                    .isSorted();
+        });
+    }
+
+    private static String payloadOf(Reply message) {
+        return Replies.toString(((Reply.Push) message).elements().getLast());
+    }
+
+    private static boolean has(WireMessage message, String text) {
+        return new String(message.frame(), StandardCharsets.ISO_8859_1).contains(text);
+    }
+
+    @Test
+    void aReadThatPublishesIsNotRepeatedIfItsReplyIsLost() {
+        needs(Rule.MESSAGE_IS_NOT_REPEATED, rules -> {
+            Story story = story(rules, PipelineOrder.CONNECTION);
+            story.ask("SET k precious");
+            var _ = story.run
+                    .fleet()
+                    .network()
+                    .hold(sent -> sent.protocol() == WireMessage.Protocol.ROUTE && has(sent, "precious"));
+            List<StoryClient> clients = StoryClient.atEachShard(story);
+            List<Reply> messages = subscribe(clients.getFirst());
+            story.pass(1);
+            for (StoryClient client : clients)
+                List.of("MULTI", "GET k", "PUBLISH c m", "EXEC").forEach(client::send);
+            story.await(() -> clients.stream().allMatch(client -> client.replies.size() == 4));
+
+            assertThat(messages).hasSameSizeAs(clients);
+            assertThat(clients).anyMatch(client -> client.replies.getLast().startsWith("-UNCERTAIN"));
+        });
+    }
+
+    @Test
+    void aConnectionWaitsWhileManyBytesOfItsMessagesDo() {
+        Story story = story(Rules.ALL, PipelineOrder.CONNECTION);
+        for (StoryClient client : StoryClient.atEachShard(story)) {
+            client.ask("DEL k");
+            List<Reply> messages = subscribe(client);
+            Runnable release = story.run.fleet().network().hold(sent -> sent.protocol() == WireMessage.Protocol.LOG);
+            for (int i = 0; i < 8; i++)
+                client.send("EVAL INCR~K1" + "\nPUBLISH~c~A1".repeat(3) + " 1 k " + "x".repeat(100_000));
+            story.run.runUntil(story.run.nowNanos() + Story.SECOND / 10);
+            StoryClient other = StoryClient.atEachShard(story).getFirst();
+            other.send("INCRBY k 0");
+            story.run.runUntil(story.run.nowNanos() + Story.SECOND / 20);
+            release.run();
+            story.pass(1);
+
+            assertThat(other.replies)
+                    .as("scripts that ran before the first commit")
+                    .containsExactly(":4");
+            assertThat(client.replies).hasSize(9).noneMatch(reply -> reply.startsWith("-"));
+            assertThat(messages.size()).isEqualTo(24);
+        }
+    }
+
+    @Test
     void theMessageOfAScriptOutlivesItsClient() {
         Story story = story(Rules.ALL, PipelineOrder.CONNECTION);
         List<Reply> messages = subscribe(StoryClient.atEachShard(story).getFirst());
@@ -177,6 +256,38 @@ class OrderStoryTest {
         began = story.run.nowNanos();
         assertThat(askAll(client, writes)).hasSize(500).containsOnly("+OK");
         assertThat(story.run.nowNanos() - began).isLessThan(singly / 10);
+    }
+
+    @Test
+    void aCrowdedShardRunsShortPipelinesOfWritesSingly() {
+        Story story = story(Rules.ALL, PipelineOrder.CONNECTION);
+
+        assertThat(sharesBeside(story, 5, 60)).isTrue();
+        assertThat(sharesBeside(story, 6, 60)).isFalse();
+        assertThat(sharesBeside(story, 6, 200)).isTrue();
+    }
+
+    /// True if a pipeline of writes shares a transaction while other connections of its shard wait.
+    private static boolean sharesBeside(Story story, int otherCount, int writeCount) {
+        List<StoryClient> clients = StoryClient.atEachShard(story);
+        StoryClient client = clients.getFirst();
+        List<StoryClient> others = Stream.generate(() -> new StoryClient(story, client.process, client.shard))
+                .limit(otherCount)
+                .toList();
+        for (StoryClient other : others)
+            List.of(each(300, i -> "EVAL INCR~K1 1 other" + i)).forEach(other::send);
+        List.of(each(writeCount, i -> "INCR k" + i)).forEach(client::send);
+        BooleanSupplier hasIntents = () -> clients.stream()
+                .anyMatch(each -> each.shard.shard().transactions().waits().intentCount() > 0);
+        assertThat(story.run.await(
+                        () -> hasIntents.getAsBoolean() || client.replies.size() == writeCount,
+                        10 * Story.SECOND,
+                        LOOK_NANOS))
+                .isTrue();
+        boolean shares = hasIntents.getAsBoolean();
+        others.forEach(other -> other.connection.close());
+        story.pass(1);
+        return shares;
     }
 
     @Test
