@@ -2,7 +2,7 @@ package io.quorate.core.backup;
 
 import io.quorate.core.command.Layout;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.BitSet;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -37,23 +37,13 @@ public final class Gaps {
                 .toList();
     }
 
-    private static String slots(List<Layout.Area> unordered) {
-        List<Layout.Area> areas = unordered.stream()
-                .sorted(Comparator.comparingInt(Layout.Area::firstSlot))
-                .toList();
+    /// Areas may overlap: a common partition has keys of all slots.
+    private static String slots(List<Layout.Area> areas) {
+        var slots = new BitSet();
+        for (Layout.Area area : areas) slots.set(area.firstSlot(), area.lastSlot() + 1);
         var text = new StringBuilder();
-        for (int i = 0; i < areas.size(); i++) {
-            if (i == 0 || endOf(areas.get(i - 1)) < areas.get(i).firstSlot()) {
-                text.append(' ').append(areas.get(i).firstSlot());
-            }
-            if (i == areas.size() - 1 || endOf(areas.get(i)) < areas.get(i + 1).firstSlot()) {
-                text.append('-').append(endOf(areas.get(i)) - 1);
-            }
-        }
+        for (int first = slots.nextSetBit(0); first >= 0; first = slots.nextSetBit(slots.nextClearBit(first)))
+            text.append(' ').append(first).append('-').append(slots.nextClearBit(first) - 1);
         return text.toString();
-    }
-
-    private static int endOf(Layout.Area area) {
-        return area.firstSlot() + area.slotCount();
     }
 }
