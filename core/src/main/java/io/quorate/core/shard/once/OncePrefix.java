@@ -76,9 +76,14 @@ public record OncePrefix(ShardContext shard, TransactionCommands transactions, A
     @Override
     public Target route(Request request, Target target) {
         if (!MultiState.mayWrite(request)) throw OnceToken.uncovered("it writes nothing");
-        if (target.spans()
-                ? request.options().withKeys(MultiState.keysOf(request)).isEmpty()
-                : target.number() < 0) throw OnceToken.uncovered("it names no key");
+        // A table by hash may split before the request is repeated, which then would not find its token.
+        boolean keepsPartition =
+                shard.partitions().isAlone() || shard.partitions().isWhole(target.number());
+        if (!target.spans() && target.number() < 0
+                || !keepsPartition
+                        && request.options()
+                                .withKeys(MultiState.keysOf(request))
+                                .isEmpty()) throw OnceToken.uncovered("it names no key");
         for (byte[] key : MultiState.keysOf(request)) {
             Table table = shard.partitions().tableOf(key);
             if (table.quorum().isPresent()) throw OnceToken.uncovered("table '" + table.name() + "' has no leaders");
