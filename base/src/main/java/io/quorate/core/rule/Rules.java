@@ -5,11 +5,19 @@ import org.jspecify.annotations.Nullable;
 /// The rules in force: all of them, except in a simulation that drops one to see whether the damage is detected.
 /// A simulation also injects faults and tiny limits through them.
 public final class Rules {
-    /// The simulator's side of [#strikes] and [#limit].
+    /// The simulator's side of [#strikes], [#limit], [#size] and [#rate].
     public interface Injector {
         boolean strikes(Fault fault);
 
         int limit(int usual, int least);
+
+        default long size(long usual) {
+            return usual;
+        }
+
+        default int rate(int usual) {
+            return usual;
+        }
     }
 
     /// All rules, as in production.
@@ -50,5 +58,15 @@ public final class Rules {
     /// @param least the smallest value with which the caller works, at least 1
     public int limit(int usual, int least) {
         return injector == null ? usual : injector.limit(usual, least);
+    }
+
+    /// A threshold in bytes: `usual` in production. A story may scale all of them down, and so needs few keys.
+    public long size(long usual) {
+        return injector == null ? usual : injector.size(usual);
+    }
+
+    /// As [#size], for a threshold in requests a second.
+    public int rate(int usual) {
+        return injector == null ? usual : injector.rate(usual);
     }
 }

@@ -122,7 +122,12 @@ public enum Profile {
             AdminSimulation::run,
             AdminSimulation::runWithout),
     /// Whole nodes with the real control plane, under all workloads and faults.
-    ALL(AllSimulation.RULES, AllSimulation.RARE_EVENTS, Map.of(), AllSimulation::run, AllSimulation::runWithout);
+    ALL(
+            AllSimulation.RULES,
+            AllSimulation.RARE_EVENTS,
+            AllSimulation.UNIT_TESTED,
+            AllSimulation::run,
+            AllSimulation::runWithout);
 
     private final List<Rule> rules;
     private final List<String> rareEvents;

@@ -4,6 +4,7 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.GatherMode;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Division;
+import io.quorate.core.table.Spreading;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -69,7 +70,7 @@ public final class Balancer {
         var ring = new Ring(metadata.members().takingPart(), metadata.partitioning());
         List<Placed> all = placed(metadata, ring, loads);
         List<Change> changes = new ArrayList<>();
-        var busy = new Scale(metadata, all, true, rules.limit(RATE_MIN, 1));
+        var busy = new Scale(metadata, all, true, rules.limit(rules.rate(RATE_MIN), 1));
         var full = new Scale(metadata, all, false, rules.limit(BYTES_MIN, 1));
         // The leads of a node that is not fit are elsewhere, whatever the pins say.
         boolean areFit = metadata.members().takingPart().stream()
@@ -79,6 +80,13 @@ public final class Balancer {
         followedRounds.values().removeIf(followed -> round - followed > FOLLOW_ROUNDS);
         if (areFit && metadata.placements().policy().gather() == GatherMode.AUTO)
             for (Placed each : all) busy.followClients(each, ring).ifPresent(changes::add);
+        // A placement that is being spread deals its leads out itself, and the figures lag behind.
+        if (all.stream()
+                .anyMatch(its ->
+                        its.placement().spans().spreading() == Spreading.BY_LOAD && !lastLoads.containsKey(its.id()))) {
+            wereBusy = List.of();
+            areBusy = List.of();
+        }
         lastLoads = new TreeMap<>(loads);
         if (areFit) busy.even(wereBusy, ring, changes);
         full.even(wereFull, ring, changes);

@@ -122,12 +122,12 @@ public final class LayoutPlanner {
         return gathers ? Optional.of(new Change.Gathered(id, keys.version(), wanted)) : Optional.empty();
     }
 
-    private static Optional<Spreading> bySize(Placement placement, Members members, Round round) {
+    private Optional<Spreading> bySize(Placement placement, Members members, Round round) {
         if (placement.spans().spreading() != Spreading.WHOLE) return Optional.empty();
         return placement.spans().owners().stream()
                 .flatMap(owner ->
                         Optional.ofNullable(round.led().get(new PartitionId(placement.id(), owner.number()).code()))
-                                .flatMap(led -> placement.whyTooLarge(owner.span(), led, members))
+                                .flatMap(led -> placement.whyTooLarge(owner.span(), led, members, rules))
                                 .stream())
                 .findFirst();
     }

@@ -5,6 +5,7 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.partition.Partitioning;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.LoadReport;
 import io.quorate.core.table.PlacementClass;
@@ -59,10 +60,10 @@ public record Placement(int id, PlacementClass of, List<PartitionState> partitio
     }
 
     /// The reason why a partition is too large, if this placement has begun whole; empty if it is not.
-    public Optional<Spreading> whyTooLarge(KeySpan span, LoadReport.Led figures, Members members) {
+    public Optional<Spreading> whyTooLarge(KeySpan span, LoadReport.Led figures, Members members, Rules rules) {
         long weight = figures.bytes() + Spreading.KEY_WEIGHT * figures.keyCount();
-        if (weight <= Spreading.SHARED_WEIGHT) return Optional.empty();
-        if (weight > Spreading.LARGE_WEIGHT) return Optional.of(Spreading.BY_SIZE);
+        if (weight <= rules.size(Spreading.SHARED_WEIGHT)) return Optional.empty();
+        if (weight > rules.size(Spreading.LARGE_WEIGHT)) return Optional.of(Spreading.BY_SIZE);
         int count = members.takingPart().size();
         return Optional.of(Spreading.FOR_NODES)
                 .filter(_ -> count > of.n() && span.slotCount() * count > HashSlot.COUNT);

@@ -38,6 +38,7 @@ public final class Gauge {
     private final Partition partition;
     private final Traffic traffic;
     private final ShardEnv env;
+    private final int hotRate;
     private final int coldWindowsMin;
     private long windowNanos;
     private long windowRequests;
@@ -63,6 +64,7 @@ public final class Gauge {
     private boolean isOver;
 
     public Gauge(Partition partition, ShardEnv env, Rules rules) {
+        hotRate = rules.rate(HOT_RATE);
         coldWindowsMin = rules.limit(COLD_WINDOWS, 1);
         this.partition = partition;
         this.env = env;
@@ -110,7 +112,7 @@ public final class Gauge {
         windowNanos = now;
         windowRequests = traffic.requestCount();
         rate = (rate + last) / 2;
-        hotWindows = last >= HOT_RATE ? hotWindows + 1 : 0;
+        hotWindows = last >= hotRate ? hotWindows + 1 : 0;
         coldWindows = last <= COLD_RATE ? coldWindows + 1 : 0;
     }
 

@@ -36,7 +36,8 @@ final class EmptyPartitions {
         /// The ring's choice.
         ANY,
         THIS_NODE,
-        /// Partitions are dealt to the shards in turn, and each full round to the next member.
+        /// Partitions are dealt to the shards in turn, and each full round to the next member. The first round
+        /// belongs to the leader of the first partition.
         IN_TURN
     }
 
@@ -91,7 +92,10 @@ final class EmptyPartitions {
                 && placement.partitions().size() < HashSlot.COUNT) {
             proposedNanos = now;
             List<Member> members = metadata.members().takingPart();
-            int turn = placement.partitions().size() / metadata.shards().count() % members.size();
+            NodeId first = lead.ring().replicas(placement, 0).getFirst();
+            int start = members.stream().map(Member::id).toList().indexOf(first);
+            int turn = Math.floorMod(
+                    start + placement.partitions().size() / metadata.shards().count(), members.size());
             add(
                     metadata,
                     placement,

@@ -55,6 +55,9 @@ final class Planner {
 
     private static final int FOR_THREADS_MAX = 1_024;
 
+    /// Longer than the average of all threads takes to follow a rise of the load.
+    private static final long OUTSIZED_NANOS = 20_000_000_000L;
+
     /// Time for which a wish of `TABLE SPLIT` counts. Its node repeats it.
     private static final long WISH_NANOS = 2_000_000_000L;
 
@@ -71,9 +74,13 @@ final class Planner {
     /// The rest of a split that takes several moves. It has a target from the second on.
     private Optional<Plan> split = Optional.empty();
 
+    /// When the partition last lost keys, or had no more requests than the average thread.
+    private long modestNanos;
+
     Planner(Lead lead) {
         this.lead = lead;
         gauge = lead.gauge;
+        modestNanos = lead.nowNanos();
     }
 
     void wish(byte[] key) {
@@ -137,17 +144,25 @@ final class Planner {
                 || placement.partitions().size() == HashSlot.COUNT) return Optional.empty();
         split = split.filter(steps::canGoOn)
                 .or(() -> stage == Spreading.BY_LOAD
-                        ? forThreads(span).or(() -> byLoad(span, nodeRate))
+                        ? forThreads(span).or(() -> isOutsized() ? byLoad(span, nodeRate) : Optional.empty())
                         : Optional.empty())
                 .or(() -> placement
                         .whyTooLarge(
-                                span, gauge.led(lead.epoch), lead.metadata().members())
+                                span, gauge.led(lead.epoch), lead.metadata().members(), lead.rules)
                         .flatMap(_ -> evenly(span)));
         return split.map(steps::firstOf);
     }
 
+    /// True if the partition has long had more requests than a thread has on average. The leads of smaller ones can be
+    /// dealt out evenly, and their splits would never end: each leaves a larger share of its thread to the others.
+    private boolean isOutsized() {
+        if (gauge.rate() <= lead.node.bandwidth().meanRate()) modestNanos = lead.nowNanos();
+        return lead.nowNanos() - modestNanos > OUTSIZED_NANOS;
+    }
+
     /// Learns that a move has taken effect.
     void moved(Move move) {
+        modestNanos = lead.nowNanos();
         split = split.filter(_ -> move.table().isEmpty())
                 .flatMap(all -> all.span()
                         .without(move.span())

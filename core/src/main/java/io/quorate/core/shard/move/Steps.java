@@ -7,6 +7,7 @@ import io.quorate.core.control.Placements;
 import io.quorate.core.control.Spans;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.partition.GatheredKeys;
+import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.shard.move.Planner.Plan;
 import io.quorate.core.shard.move.Planner.Reason;
@@ -52,7 +53,8 @@ record Steps(Lead lead, Placement placement, KeySpan span) {
         if (lead.id.number() != (grows ? owner.number() : spans.common())) return Optional.empty();
         KeySpan rest = span.inSlots(keys.reachedSlot(), span.endSlot());
         long slotBytes = lead.gauge.bytesOf(key -> keys.next().hasKey(key) == grows) / rest.slotCount();
-        KeySpan step = front(rest, owner.span().endSlot(), slotBytes);
+        int endSlot = keys.reachedSlot() + lead.rules.limit(HashSlot.COUNT, HashSlot.COUNT / 8);
+        KeySpan step = front(rest, Math.min(endSlot, owner.span().endSlot()), slotBytes);
         Optional<PartitionId> target = Optional.of(grows ? spans.common() : owner.number())
                 .filter(number -> number != Spans.NO_COMMON)
                 .map(number -> new PartitionId(placement.id(), number));
@@ -88,8 +90,8 @@ record Steps(Lead lead, Placement placement, KeySpan span) {
                         .isPresent();
     }
 
-    private static KeySpan front(KeySpan rest, int endSlot, long slotBytes) {
-        int count = Math.clamp(Spread.USUAL_SPLIT_BYTES / Math.max(1, slotBytes), 1, rest.slotCount());
+    private KeySpan front(KeySpan rest, int endSlot, long slotBytes) {
+        int count = Math.clamp(lead.rules.size(Spread.USUAL_SPLIT_BYTES) / Math.max(1, slotBytes), 1, rest.slotCount());
         return rest.inSlots(rest.firstSlot(), Math.min(rest.firstSlot() + count, endSlot));
     }
 }

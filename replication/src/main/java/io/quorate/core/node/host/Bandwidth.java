@@ -53,6 +53,11 @@ public final class Bandwidth {
         meanRate = rate;
     }
 
+    /// See [#othersLead].
+    public long meanRate() {
+        return meanRate;
+    }
+
     /// True while clients keep the cluster busy.
     boolean isYielding() {
         return isYielding;

@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster.all;
 
+import io.quorate.core.control.LayoutPolicy;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.partition.Partitioning;
@@ -52,7 +53,11 @@ import io.quorate.sim.cluster.transactions.MoveWorkload;
 import io.quorate.sim.cluster.watermark.WatermarkClients;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.SeedResult;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -69,6 +74,9 @@ import java.util.stream.Stream;
 /// - 2: reads on followers, and new addresses
 /// - 3: regions, with a distant voter (3, 23, ...) or a local quorum that moves (13, 33, ...)
 /// - 4: floods, and shards that are late or stuck
+///
+/// By the remainder by eleven, keys are gathered by hand (8), also automatically (0), and in tables that begin whole
+/// (10).
 public final class AllSimulation {
     static final String EVERYTHING = "all workloads run at once";
 
@@ -88,6 +96,13 @@ public final class AllSimulation {
             ExportWorkload.READ,
             FloodWorkload.SHED,
             FollowerReadProbes.READ,
+            GatherWorkload.AUTOMATIC,
+            GatherWorkload.DISSOLVED,
+            GatherWorkload.GATHERED,
+            GatherWorkload.HANDED_ON,
+            GatherWorkload.INTERRUPTED,
+            GatherWorkload.JOINED,
+            GatherWorkload.RELEASED,
             LeaderlessWorkload.READ + "CRDT",
             LeaderlessWorkload.READ + "LWW",
             LeaderlessWorkload.READ + "SIBLINGS",
@@ -132,9 +147,13 @@ public final class AllSimulation {
                                     Rule.Part.OVERLOAD,
                                     Rule.Part.CAPACITY,
                                     Rule.Part.SHARD,
-                                    Rule.Part.FOLLOWER_READ)
+                                    Rule.Part.FOLLOWER_READ,
+                                    Rule.Part.GATHERING)
                             .flatMap(part -> Rule.of(part).stream()))
             .toList();
+
+    /// The rules that need a rare order of events, each with the test that fails without it.
+    public static final Map<Rule, String> UNIT_TESTED = Collections.unmodifiableMap(unitTested());
 
     private static final long STORM_NANOS_MIN = 25_000_000_000L;
 
@@ -148,6 +167,12 @@ public final class AllSimulation {
     private static final long ROUND_TRIP_NANOS_MAX = 80_000_000;
 
     private AllSimulation() {}
+
+    private static Map<Rule, String> unitTested() {
+        Map<Rule, String> tests = new EnumMap<>(Rule.class);
+        for (Rule rule : Rule.of(Rule.Part.GATHERING)) tests.put(rule, "GatherStoryTest.aStoryFailsWithoutItsRule");
+        return tests;
+    }
 
     /// Runs one seed with every rule in force. The same seed gives the same result.
     public static SeedResult run(long seed) {
@@ -190,19 +215,21 @@ public final class AllSimulation {
         var partitioning = new Partitioning(2);
         // A seed has its shards also without a rule, because some rules are about shards.
         boolean gainsShards = MoreShards.isDrawn(run, Rules.ALL, seed);
+        Optional<LayoutPolicy> policy = GatherWorkload.policyOf(seed);
         var cluster = new NodeCluster(
                 run,
                 rules,
-                hasRegions
-                        ? RegionWorkload.founding(
-                                run,
-                                hasDistantVoter ? 5 : keepsNodes ? 7 : chance.oneOf(List.of(5, 5, 7)),
-                                partitioning.count(),
-                                chance.between(
-                                        hasDistantVoter ? RegionProbes.ROUND_TRIP_NANOS_MIN : 1_000_000,
-                                        ROUND_TRIP_NANOS_MAX),
-                                RegionWorkload.tables())
-                        : Draws.founding(chance, Draws.nodeCount(chance), partitioning.count()),
+                (hasRegions
+                                ? RegionWorkload.founding(
+                                        run,
+                                        hasDistantVoter ? 5 : keepsNodes ? 7 : chance.oneOf(List.of(5, 5, 7)),
+                                        partitioning.count(),
+                                        chance.between(
+                                                hasDistantVoter ? RegionProbes.ROUND_TRIP_NANOS_MIN : 1_000_000,
+                                                ROUND_TRIP_NANOS_MAX),
+                                        RegionWorkload.tables())
+                                : Draws.founding(chance, Draws.nodeCount(chance), partitioning.count()))
+                        .beginningWith(policy.orElse(LayoutPolicy.SPREAD)),
                 new NodeCluster.Clocks(areClocksRight ? Draws.WALL_RIGHT_NANOS : WALL_OFF_NANOS_MAX, true, leases),
                 RouteConfig.DEFAULT,
                 its -> {
@@ -222,9 +249,10 @@ public final class AllSimulation {
         boolean hasAilments = chance.oneIn(3) && !keepsNodes || hasRepairs;
         Ailments ailments = hasAilments ? new Ailments(run, cluster, losesFolders, hasRepairs) : null;
         if (ailments != null) cluster.with(ailments);
-        boolean hasMoves = draw.getAsBoolean() || gainsShards;
+        boolean hasMoves = draw.getAsBoolean() || gainsShards || policy.isPresent();
         if (gainsShards) cluster.with(new MoreShards(run));
         if (hasMoves) cluster.with(new Reshaping(run));
+        if (policy.isPresent() || hasEverything) cluster.with(new GatherWorkload(run));
         if (hasMoves || draw.getAsBoolean()) cluster.with(new Waiters(run, RangeWorkload.TABLE));
         cluster.with(new Convergence(run));
         if (hasMoves && draw.getAsBoolean()) cluster.with(new RangeWorkload(run));

@@ -24,6 +24,7 @@ import io.quorate.core.log.Snapshots;
 import io.quorate.core.node.Node;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.node.metadata.NodeSetup;
+import io.quorate.core.node.transport.ShardNumber;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.publish.Exchange;
 import io.quorate.core.publish.Kind;
@@ -106,7 +107,7 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
         this.settings = settings;
         assigned = new AssignedLeaders(env);
         int count = env.around().shardCount();
-        mail = new SimMail(env, count, number -> shards.get(number).node());
+        mail = new SimMail(env, count, shards::get);
         List<Recovered> logs = new ArrayList<>();
         for (int number = 0; number < count; number++) {
             if (machine.notedLsn(number) > 0) env.around().count("a recycled log is recovered");
@@ -130,6 +131,7 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
         commands.addAll(new TableCommands(() -> shards.get(number).node().tables()).commands());
         commands.add(publishing(services.exchange()));
         Machine.Drive drive = machine.drive(number);
+        var thread = new SimThread(life());
         var runtime = new NodeRuntime(
                 new NodeRuntime.Settings(
                         setup(),
@@ -137,7 +139,7 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
                         settings.route(),
                         Draws.shard(chance),
                         commands,
-                        (_, _, _, _, _) -> {},
+                        (_, _, _, _, _) -> thread.executed(),
                         settings.rules()),
                 new NodePorts(
                         env,
@@ -148,10 +150,10 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
                         mail.of(number),
                         () -> ++connectionCount),
                 services,
-                new Hooks());
+                new Hooks(thread));
         runtime.shard().longScript().refuseOthersAfter(SimScripts.PATIENCE);
         if (shardEnv instanceof SteadyShardEnv steady) steady.look(runtime);
-        return new SimShard(runtime, services);
+        return new SimShard(runtime, services, thread);
     }
 
     /// `PUBLISH`, as the server declares it.
@@ -270,7 +272,9 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
 
     @Override
     public void receive(NodeId from, byte[] frame) {
-        node().receive(from, frame);
+        // The first shard passes the frames of the others on, unless they would then wait for its work.
+        SimShard to = shards.get(shards.getFirst().thread().hasCosts() ? ShardNumber.receiverOf(frame) : ShardId.FIRST);
+        to.thread().run(() -> to.node().receive(from, frame));
     }
 
     @Override
@@ -339,7 +343,12 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
 
     private final class Hooks implements NodeHooks {
 
+        private final SimThread thread;
         private @Nullable SlotMap map;
+
+        Hooks(SimThread thread) {
+            this.thread = thread;
+        }
 
         @Override
         public void serving(int partition, Assignment assignment) {
@@ -354,8 +363,8 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
         @Override
         public Replica replica(
                 ReplicaPorts ports, Replica.Listener listener, Snapshots snapshots, LogLimits limits, Rules rules) {
-            witnessed.add(
-                    new WitnessedReplica(env, Objects.requireNonNull(map), ports, limits, rules, listener, snapshots));
+            witnessed.add(new WitnessedReplica(
+                    env, thread, Objects.requireNonNull(map), ports, limits, rules, listener, snapshots));
             return witnessed.getLast().replica();
         }
 

@@ -42,12 +42,15 @@ public final class OpenConnection implements Client {
                 .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
                 .toArray(byte[][]::new);
         awaited.add(then);
-        use(open -> shard.shard().receive(open, words));
+        use(open -> {
+            shard.thread().received();
+            shard.shard().receive(open, words);
+        });
     }
 
     /// Runs a task on the shard's thread, behind the requests that were sent.
     public void use(Consumer<Connection> task) {
-        process.life().after(0, () -> task.accept(Objects.requireNonNull(connection)));
+        process.life().after(0, () -> shard.thread().run(() -> task.accept(Objects.requireNonNull(connection))));
     }
 
     public void close() {

@@ -17,14 +17,14 @@ final class SimMail {
     private static final int LATE_ONE_IN = 500;
 
     private final SimNodeEnv env;
-    private final IntFunction<Node> nodes;
+    private final IntFunction<SimShard> shards;
     private final Chance chance;
     /// For each shard the time at which its newest task arrives.
     private final long[] arrivalNanos;
 
-    SimMail(SimNodeEnv env, int shardCount, IntFunction<Node> nodes) {
+    SimMail(SimNodeEnv env, int shardCount, IntFunction<SimShard> shards) {
         this.env = env;
-        this.nodes = nodes;
+        this.shards = shards;
         chance = new Chance(env.around().nowNanos() ^ env.self().node().value());
         arrivalNanos = new long[shardCount];
     }
@@ -50,8 +50,10 @@ final class SimMail {
             public void post(int shard, Consumer<Node> task) {
                 boolean isLate = env.around().isOpen() && chance.oneIn(LATE_ONE_IN);
                 hold(shard, chance.between(1, isLate ? LATE_NANOS_MAX : DELAY_NANOS_MAX));
-                env.life()
-                        .after(++arrivalNanos[shard] - env.around().nowNanos(), () -> task.accept(nodes.apply(shard)));
+                env.life().after(++arrivalNanos[shard] - env.around().nowNanos(), () -> {
+                    SimShard to = shards.apply(shard);
+                    to.thread().run(() -> task.accept(to.node()));
+                });
             }
         };
     }

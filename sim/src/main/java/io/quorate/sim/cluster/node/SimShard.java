@@ -9,7 +9,7 @@ import io.quorate.core.tracking.Tracking;
 import java.util.function.Consumer;
 
 /// One shard of a [NodeProcess].
-public record SimShard(NodeRuntime runtime, NodeServices services) {
+public record SimShard(NodeRuntime runtime, NodeServices services, SimThread thread) {
     public Node node() {
         return runtime.node();
     }
@@ -33,5 +33,11 @@ public record SimShard(NodeRuntime runtime, NodeServices services) {
     /// True if the server would give this shard clients.
     boolean takesClients() {
         return node().isInUse() && node().metadata().index() > 0;
+    }
+
+    /// Lets the shard's work take time from now on, which it reports to the controller.
+    public void charge(SimThread.Costs costs) {
+        thread.charge(costs);
+        runtime.loads().followWork(thread::measure);
     }
 }

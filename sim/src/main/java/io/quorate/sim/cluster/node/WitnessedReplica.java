@@ -19,6 +19,7 @@ import io.quorate.sim.cluster.harness.Surroundings;
 /// above.
 final class WitnessedReplica implements Replica.Listener, WitnessedSnapshots.Witness {
     private final ProcessId self;
+    private final SimThread thread;
     private final int partition;
     private final Replica.Listener above;
     private final Surroundings around;
@@ -31,6 +32,7 @@ final class WitnessedReplica implements Replica.Listener, WitnessedSnapshots.Wit
     /// @param above the listener of the partition above
     WitnessedReplica(
             SimNodeEnv env,
+            SimThread thread,
             SlotMap map,
             ReplicaPorts ports,
             LogLimits limits,
@@ -38,6 +40,7 @@ final class WitnessedReplica implements Replica.Listener, WitnessedSnapshots.Wit
             Replica.Listener above,
             Snapshots snapshots) {
         self = env.self();
+        this.thread = thread;
         this.above = above;
         around = env.around();
         partition = ports.partition();
@@ -71,6 +74,7 @@ final class WitnessedReplica implements Replica.Listener, WitnessedSnapshots.Wit
     @Override
     public void committed(long offset) {
         oracle.committed(self.node(), replica.log(), toldCommitted);
+        thread.applied(Math.max(0, offset - toldCommitted));
         toldCommitted = Math.max(toldCommitted, offset);
         above.committed(offset);
     }

@@ -42,7 +42,7 @@ class AllSimulationTest {
     }
 
     static Stream<Rule> simulated() {
-        return AllSimulation.RULES.stream();
+        return AllSimulation.RULES.stream().filter(rule -> !AllSimulation.UNIT_TESTED.containsKey(rule));
     }
 
     @ParameterizedTest

@@ -5,17 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.Condition;
+import io.quorate.core.control.LayoutPolicy;
 import io.quorate.core.control.Metadata;
+import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.Placement;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.control.ReplicaSet;
+import io.quorate.core.control.Spans;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.node.admin.MemberRequests;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.route.RouteConfig;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.request.Connection;
+import io.quorate.core.table.TableName;
 import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Draws;
@@ -68,6 +74,17 @@ final class Story {
         await(view::isServing);
     }
 
+    /// Three nodes, whose tables by hash have four partitions unless the policy has another number.
+    static Story of(Rules rules, LayoutPolicy policy, int shardCount) {
+        return new Story(
+                rules,
+                run -> {
+                    run.useShards(shardCount, shardCount);
+                    return Draws.founding(run.chance(), 3, 4).beginningWith(policy);
+                },
+                NodeConfig.DEFAULT);
+    }
+
     Metadata now() {
         return view.newest();
     }
@@ -87,11 +104,32 @@ final class Story {
                 .count();
     }
 
-    List<PartitionState> partitions(String table) {
+    Placement placement(String table) {
         return now().placements()
                 .of(now().tables().find(table).orElseThrow().table().placement())
-                .orElseThrow()
-                .partitions();
+                .orElseThrow();
+    }
+
+    /// Those of the table `default`.
+    Spans spans() {
+        return placement(TableName.DEFAULT).spans();
+    }
+
+    List<PartitionState> partitions(String table) {
+        return placement(table).partitions();
+    }
+
+    /// The leader of a partition of the table `default`.
+    ShardId leader(int number) {
+        Placement placement = placement(TableName.DEFAULT);
+        return now().shardOf(
+                        new PartitionId(placement.id(), number),
+                        placement
+                                .partitions()
+                                .get(number)
+                                .leader()
+                                .orElseThrow()
+                                .node());
     }
 
     List<ReplicaSet> replicaSets(String table) {

@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster.all;
 
+import io.quorate.core.command.Reply;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.node.OpenConnection;
 import io.quorate.sim.cluster.node.SimShard;
@@ -40,5 +41,13 @@ final class StoryClient {
         for (String line : lines) send(line);
         story.await(() -> replies.size() == count);
         return replies.getLast();
+    }
+
+    /// Sends a request whose words may have any bytes, and returns its reply.
+    Reply call(List<String> words) {
+        List<Reply> its = new ArrayList<>();
+        connection.send(words, its::add);
+        story.await(() -> !its.isEmpty());
+        return its.getFirst();
     }
 }
