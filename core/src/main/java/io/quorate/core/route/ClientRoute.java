@@ -167,12 +167,11 @@ final class ClientRoute implements Route {
             finish(pending, Reply.NULL_ARRAY);
             return true;
         }
-        long spanVersion = router.spanVersion(pending.asked.partition());
-        if (pending.asked.spanVersion() != ANY_SPAN && pending.asked.spanVersion() != spanVersion) {
+        if (hasMoved(pending)) {
             giveBack(pending);
             return true;
         }
-        pending.spanVersion = spanVersion;
+        pending.spanVersion = router.spanVersion(pending.asked.partition());
         Optional<Leaders.Leadership> copy = pending.asked.mayBeStale() && !pending.needsLeader
                 ? router.nearerCopy(pending.asked.partition())
                 : Optional.empty();
@@ -215,6 +214,12 @@ final class ClientRoute implements Route {
         }
         session.send(pending, leads.epoch(), now);
         return true;
+    }
+
+    /// True if keys have moved since a request was routed. It is then routed anew, however long a leader has kept it.
+    private boolean hasMoved(Pending pending) {
+        long routed = pending.asked.spanVersion();
+        return routed != ANY_SPAN && routed != router.spanVersion(pending.asked.partition());
     }
 
     /// Has a request routed anew. A watch does not follow its keys: it is broken.
@@ -325,7 +330,7 @@ final class ClientRoute implements Route {
                 isWatchOver = true;
             } else if (session.isOvertaken(pending)
                     || isWatchOver && pending.is(Watch.BEGINS)
-                    || now >= pending.untilNanos) {
+                    || now >= pending.untilNanos && !hasMoved(pending)) {
                 finish(pending, pending.refusal);
             } else {
                 router.happened(RouteEvent.ASKED_AGAIN);

@@ -130,7 +130,7 @@ public record ForwardedWaits(ShardContext shard, BlockingRequests blocking, Forw
                     || request.target().version() != shard.partitions().version())
                 askAgain(request.connection()); // a new leader knows no wait
         } else if (Route.isMoved(held.reply())) {
-            scheduler.wake(request, null);
+            followMove(request);
         } else if (state.isLastRun && mayAskAgain(held.reply())) {
             scheduler.wake(request, UNKNOWN);
         } else if (state.keyWait != null && mayAskAgain(held.reply())) {
@@ -139,6 +139,16 @@ public record ForwardedWaits(ShardContext shard, BlockingRequests blocking, Forw
         } else {
             scheduler.finish(request, held);
         }
+    }
+
+    /// Routes a request anew once the earlier ones are answered: the move may have sent them back, too.
+    private void followMove(Request request) {
+        Connection connection = request.connection();
+        Runnable wake = () -> {
+            if (!connection.isClosed() && request.isParked()) shard.scheduler().wake(request, null);
+        };
+        if (connection.heldCount() == 0 || !shard.rules().hold(Rule.CONNECTION_TURNS_IN_ORDER)) wake.run();
+        else connection.whenAnswered(() -> shard.env().schedule(0, wake));
     }
 
     private void askAgain(Connection connection) {

@@ -110,6 +110,30 @@ class OrderStoryTest {
         });
     }
 
+    /// The split turns the `MSET` into a transaction, so the `LPUSH` behind it is slow to run again.
+    @Test
+    void aBlockingPopFollowsAWriteThatAMoveHasSentBack() {
+        needs(Rule.CONNECTION_TURNS_IN_ORDER, rules -> {
+            Story story = story(rules, PipelineOrder.CONNECTION);
+            story.ask("TABLE CREATE t partition=range");
+            story.awaitRest();
+            List<StoryClient> clients = StoryClient.atEachShard(story);
+            for (int i = 0; i < clients.size(); i++) clients.get(i).ask("LPUSH t:" + i + " stale");
+            Runnable release = holdForwarded(story, "fresh");
+            for (int i = 0; i < clients.size(); i++)
+                List.of("MSET t:00 fresh t:99 fresh", "LPUSH t:" + i + " fresh", "BLPOP t:" + i + " 0")
+                        .forEach(clients.get(i)::send);
+
+            assertThat(story.ask("TABLE SPLIT t t:3")).isEqualTo(Reply.OK);
+            story.pass(10); // longer than a refused request is offered again
+            release.run();
+            story.await(() -> clients.stream().allMatch(client -> client.replies.size() == 4));
+
+            assertThat(clients.stream().map(client -> client.replies.getLast()))
+                    .allMatch(reply -> reply.contains("fresh"));
+        });
+    }
+
     /// The messages that reach a client's shard from now on.
     private static List<Reply> subscribe(StoryClient client) {
         List<Reply> messages = new ArrayList<>();
@@ -162,6 +186,16 @@ class OrderStoryTest {
         return Replies.toString(((Reply.Push) message).elements().getLast());
     }
 
+    /// Holds back the forwarded requests and their replies that contain a text.
+    ///
+    /// @return lets them arrive
+    private static Runnable holdForwarded(Story story, String text) {
+        return story.run
+                .fleet()
+                .network()
+                .hold(sent -> sent.protocol() == WireMessage.Protocol.ROUTE && has(sent, text));
+    }
+
     private static boolean has(WireMessage message, String text) {
         return new String(message.frame(), StandardCharsets.ISO_8859_1).contains(text);
     }
@@ -171,10 +205,7 @@ class OrderStoryTest {
         needs(Rule.MESSAGE_IS_NOT_REPEATED, rules -> {
             Story story = story(rules, PipelineOrder.CONNECTION);
             story.ask("SET k precious");
-            var _ = story.run
-                    .fleet()
-                    .network()
-                    .hold(sent -> sent.protocol() == WireMessage.Protocol.ROUTE && has(sent, "precious"));
+            var _ = holdForwarded(story, "precious");
             List<StoryClient> clients = StoryClient.atEachShard(story);
             List<Reply> messages = subscribe(clients.getFirst());
             story.pass(1);
