@@ -40,6 +40,7 @@ import picocli.CommandLine.Parameters;
             ElasticCommand.class,
             OverloadCommand.class,
             RegionsCommand.class,
+            TrainCommand.class,
             BenchCommand.Batch.class,
             BenchCommand.Costs.class,
             BenchCommand.Aging.class,
