@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /// Chooses the prefixes of one placement that the cluster gathers and releases by itself (K4 to K6).
 ///
-/// A group of prefixes is watched when shards first report it, and judged by its figures in the next round.
+/// A group of prefixes is watched when shards first report it, and judged by its figures when they report it again.
 final class Gatherer {
     /// Joint requests a second with one key from which its group is gathered.
     private static final int RATE_MIN = 10;
@@ -30,10 +30,15 @@ final class Gatherer {
     /// Rounds below that share after which a prefix is released: an hour.
     private static final int RELEASE_ROUNDS = 720;
 
+    /// Rounds for which a prefix stays watched. A slow queue works in bursts, and is not seen in every round.
+    private static final int WATCH_ROUNDS = 3;
+
     private final Rules rules;
 
-    /// The prefixes of the last round's groups that are not gathered.
+    /// The prefixes of the last rounds' groups that are not gathered, and the rounds since each was reported.
     private final SortedMap<String, Objection> candidates = new TreeMap<>();
+
+    private final SortedMap<String, Integer> unseenRounds = new TreeMap<>();
 
     /// For each automatic prefix, the rounds in a row with too few joint requests. Idle rounds do not count.
     private final SortedMap<String, Integer> rareRounds = new TreeMap<>();
@@ -63,11 +68,15 @@ final class Gatherer {
         List<String> released = released(now, figures);
         Map<List<String>, Long> rates = new LinkedHashMap<>();
         for (UseReport.Group group : groups) rates.merge(group.prefixes(), group.rate(), Long::sum);
-        candidates.clear();
+        unseenRounds.replaceAll((_, count) -> count + 1);
+        unseenRounds.entrySet().removeIf(each -> each.getValue() >= WATCH_ROUNDS || now.hasName(each.getKey()));
+        candidates.keySet().retainAll(unseenRounds.keySet());
         isUndecided = false;
         PrefixSet wanted = now;
         for (Map.Entry<List<String>, Long> group : rates.entrySet()) {
-            if (group.getValue() < rules.limit(RATE_MIN, 1) || candidates.size() >= PrefixSet.COUNT_MAX) continue;
+            if (group.getValue() < rules.limit(RATE_MIN, 1)) continue;
+            if (candidates.size() >= PrefixSet.COUNT_MAX
+                    && group.getKey().stream().noneMatch(candidates::containsKey)) continue;
             List<String> missing = group.getKey().stream()
                     .filter(prefix -> !now.hasName(prefix))
                     .toList();
@@ -78,6 +87,7 @@ final class Gatherer {
                         isFull
                                 ? Objection.FULL
                                 : objectionTo(prefix, figures.getOrDefault(prefix, UseReport.Figures.NONE)));
+            for (String prefix : missing) unseenRounds.put(prefix, 0);
             // With one prefix left out, the requests would still cross.
             if (missing.stream().anyMatch(prefix -> candidates.get(prefix) != Objection.NONE)) continue;
             if (figures.keySet().containsAll(missing))

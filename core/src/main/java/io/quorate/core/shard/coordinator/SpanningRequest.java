@@ -73,6 +73,9 @@ final class SpanningRequest implements RowSource {
 
     private static final long PAUSE_NANOS_MAX = 50_000_000;
 
+    /// Longest time for which moves extend the patience of a request about all keys.
+    private static final long MOVES_NANOS_MAX = 60_000_000_000L;
+
     /// Pieces, or attempts at a reserved key, after which the node of a forwarded script hears that it still runs.
     private static final int STEPS_PER_NOTICE = 100;
 
@@ -117,6 +120,9 @@ final class SpanningRequest implements RowSource {
     /// When the request is given up; 0 before the first failure.
     private long untilNanos;
     private final long beganNanos;
+
+    /// `Partitions#spansIndex` at the last failure.
+    private long spansIndex;
 
     /// The end of the request, once it is known.
     private @Nullable Supplier<Verdict> ending;
@@ -602,6 +608,12 @@ final class SpanningRequest implements RowSource {
         attempt = null;
         version++;
         long now = shard.env().monotonicNanos();
+        // A series of moves, as for gathered keys, may leave all partitions no moment with the same layout.
+        if (isAboutAll && spansIndex != shard.partitions().spansIndex() && now - beganNanos < MOVES_NANOS_MAX) {
+            untilNanos = 0;
+            request.connection().client().stillRuns();
+        }
+        spansIndex = shard.partitions().spansIndex();
         if (untilNanos == 0)
             untilNanos = now + TxnLimits.PATIENCE_NANOS - Math.min(failure.waitedNanos(), TxnLimits.PATIENCE_NANOS);
         if (isHopeless) ending = () -> new Verdict.Refuse(Builds.RESTARTED);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds the keys that this node's clients use most, in the last half to whole minute.
 ///
-/// Up to a few thousand requests a second, all are counted. Above that, a random share of them stands for the others,
+/// Up to a few thousand keys a second, all requests are counted. Above that, a random share stands for the others,
 /// so the cost does not grow with the load.
 public final class HotKeys {
     /// A sketch of the most frequent items of a stream.
@@ -34,12 +34,12 @@ public final class HotKeys {
 
     private static final long WINDOW_NANOS = 30_000_000_000L;
 
-    /// Time between two counted requests at which the share changes.
+    /// Time between two counted keys at which the share changes.
     private static final long DENSE_NANOS = 200_000;
 
     private static final int STRIDE_MAX = 256;
 
-    /// Requests that are counted between two looks at the clock.
+    /// Keys that are counted between two looks at the clock.
     private static final int BATCH = 32;
 
     /// Longer keys are counted by their beginnings.
@@ -90,8 +90,9 @@ public final class HotKeys {
         for (Invocation part : MultiState.partsOf(request)) {
             List<byte[]> keys = part.command().keysOf(part.arguments());
             for (int i = 0; i < Math.min(keys.size(), BATCH); i++) count(keys.get(i), part);
+            batchCount += Math.clamp(keys.size(), 1, BATCH);
         }
-        if (++batchCount == BATCH) adaptStride();
+        if (batchCount >= BATCH) adaptStride();
     }
 
     private void count(byte[] key, Invocation part) {
@@ -116,7 +117,7 @@ public final class HotKeys {
 
     private void adaptStride() {
         long now = timers.monotonicNanos();
-        long nanos = Math.max(1, (now - batchNanos) / BATCH);
+        long nanos = Math.max(1, (now - batchNanos) / batchCount);
         stride = Math.clamp(Math.min(2L * stride, stride * DENSE_NANOS / nanos), 1, STRIDE_MAX);
         batchNanos = now;
         batchCount = 0;

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /// The sampled requests of one shard in a few seconds, and the parts of a [UseReport] that follow from them.
 public final class SampledRequests {
-    /// A name may be sampled so often by chance, which matters if each sample counts several times.
+    /// A name may be sampled so often by chance, which matters if each sample stands for several requests.
     private static final int CHANCE_COUNT = 5;
 
     /// Fewest samples from which a common beginning is taken.
@@ -122,10 +122,9 @@ public final class SampledRequests {
                 var fresh = (BitSet) its.clone();
                 fresh.andNot(explained);
                 List<Weighed> requests = at(fresh, entry -> entry.isJoint() && entry.cost() > 0);
-                boolean isExact = requests.stream()
-                        .allMatch(each -> each.weight() == 1 && each.entry().cost() == 1);
+                boolean isExact = requests.stream().allMatch(each -> each.weight() == 1);
                 long rate = rateOf(requests.stream()
-                        .skip(isExact ? 0 : CHANCE_COUNT)
+                        .skip(isExact ? SAMPLES_MIN - 1 : CHANCE_COUNT)
                         .map(each -> new Weighed(
                                 each.entry(), each.weight() * each.entry().cost())));
                 if (requests.size() < SAMPLES_MIN || rate == 0 || groups.size() == GROUPS_MAX) continue;

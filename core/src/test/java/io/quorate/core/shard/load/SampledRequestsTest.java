@@ -101,7 +101,7 @@ class SampledRequestsTest {
     void slowTransactionsCountMore() {
         cost = 20;
         add(8, 1, _ -> "a b");
-        assertThat(sample.groups(_ -> PrefixSet.NONE)).containsExactly(new UseReport.Group(1, List.of("a", "b"), 60));
+        assertThat(sample.groups(_ -> PrefixSet.NONE)).containsExactly(new UseReport.Group(1, List.of("a", "b"), 120));
     }
 
     @Test

@@ -351,4 +351,20 @@ class GatherStoryTest {
         story.node(1).kill();
         assertHas(story, KEYS);
     }
+
+    /// Each move changes the layout on which all partitions of such a transaction have to agree.
+    @Test
+    void aTransactionOverAllKeysOutlastsTheMoves() {
+        Story story = Story.of(Rules.ALL, LayoutPolicy.spreadOver(32), 1);
+        write(story, KEYS);
+        story.run.fleet().network().distance(new NodeId(3), Story.SECOND / 25);
+        StoryClient operator = client(story, 1);
+        operator.send("GATHER ADD default a");
+        List<StoryClient> clients = StoryClient.atEachShard(story);
+        for (int turn = 0; operator.replies.isEmpty(); turn++) {
+            StoryClient client = clients.get(turn % clients.size());
+            assertThat(client.ask("MULTI", "DBSIZE", "SET b1 b1", "EXEC")).isEqualTo("[:120, +OK]");
+        }
+        assertThat(operator.replies).containsExactly("+OK");
+    }
 }
