@@ -23,6 +23,8 @@ public final class FaultPoints implements Rules.Injector {
     private final Map<Fault, Long> dueNanos = new EnumMap<>(Fault.class);
     private final Set<Fault> forced = EnumSet.noneOf(Fault.class);
 
+    private int rateDivisor = 1;
+
     public FaultPoints(Run run, Chance chance) {
         this.run = run;
         this.chance = chance;
@@ -69,5 +71,15 @@ public final class FaultPoints implements Rules.Injector {
     @Override
     public int limit(int usual, int least) {
         return hasTinyLimits && chance.oneIn(2) ? Math.min(usual, least << chance.below(3)) : usual;
+    }
+
+    /// Lowers the thresholds of rates, which the few clients of a storm would never reach.
+    public void divideRates(int divisor) {
+        rateDivisor = divisor;
+    }
+
+    @Override
+    public int rate(int usual) {
+        return usual / rateDivisor;
     }
 }

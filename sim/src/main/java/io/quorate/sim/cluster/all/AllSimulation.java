@@ -216,6 +216,7 @@ public final class AllSimulation {
         // A seed has its shards also without a rule, because some rules are about shards.
         boolean gainsShards = MoreShards.isDrawn(run, Rules.ALL, seed);
         Optional<LayoutPolicy> policy = GatherWorkload.policyOf(seed);
+        if (policy.filter(LayoutPolicy::needsSamples).isPresent()) run.faults().divideRates(10);
         var cluster = new NodeCluster(
                 run,
                 rules,

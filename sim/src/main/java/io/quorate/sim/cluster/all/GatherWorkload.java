@@ -4,6 +4,7 @@ import io.quorate.core.control.LayoutPolicy;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Placement;
+import io.quorate.core.control.Placements;
 import io.quorate.core.control.Spans;
 import io.quorate.core.log.Entry;
 import io.quorate.core.partition.GatherMode;
@@ -41,6 +42,7 @@ final class GatherWorkload implements ClusterWorkload {
     static final String INTERRUPTED = "a table changes while keys are half gathered";
 
     private static final long THINK_NANOS_MAX = 2_000_000_000;
+    private static final long PAIR_NANOS_MAX = 150_000_000;
     private static final int KEYS_MAX = 48;
 
     private final ClusterRun<NodeProcess> run;
@@ -73,6 +75,16 @@ final class GatherWorkload implements ClusterWorkload {
     @Override
     public void begin() {
         callers.repeat(THINK_NANOS_MAX, this::act);
+        for (int i = 0; i < 2; i++) callers.repeat(PAIR_NANOS_MAX, this::writePair);
+    }
+
+    /// Uses two keys together, until the cluster has gathered them by itself.
+    private void writePair(NodeClient client) {
+        Placements all = view.newest().placements();
+        if (all.policy().gather() == GatherMode.AUTO
+                && all.byId().values().stream()
+                        .noneMatch(its -> its.spans().gathered().former().hasName("used:head")))
+            callers.ask(client, _ -> {}, "MSET", "used:head", "1", "used:" + chance.below(4), "1");
     }
 
     private void committed(PartitionId partition, Entry entry) {
@@ -80,7 +92,10 @@ final class GatherWorkload implements ClusterWorkload {
         for (WriteSet.Change change :
                 WriteSet.decode(new ByteSource(entry.payload())).changes()) {
             byte[] key = change instanceof WriteSet.Change.Put put ? Key.bytesOfAny(put.key()) : null;
-            if (key == null || key.length == 0 || keys.contains(KeySpan.bound(key))) continue;
+            if (key == null
+                    || key.length == 0
+                    || KeySpan.bound(key).startsWith("used:")
+                    || keys.contains(KeySpan.bound(key))) continue;
             if (keys.size() < KEYS_MAX) keys.add(KeySpan.bound(key));
             else keys.set(chance.below(KEYS_MAX), KeySpan.bound(key));
         }

@@ -104,10 +104,10 @@ class LayoutStoryTest {
         long whole = load.rateOver(10);
         assertThat(story.spans().owners()).hasSize(1);
         story.await(() -> slotsByLeader(story).size() == 3 * shardCount);
-        story.pass(15);
+        story.pass(Soak.count(15, 75)); // the last splits, and with more threads a hand-over
         assertThat(story.run.nowNanos()).isLessThan(end);
         Placements spread = story.now().placements();
-        assertThat(load.rateOver(Soak.count(120, 600))).isGreaterThan(3L * shardCount * whole / 2);
+        assertThat(load.rateOver(Soak.count(120, 300))).isGreaterThan(3L * shardCount * whole / 2);
         assertThat(story.now().placements()).isEqualTo(spread);
         assertThat(slotsByLeader(story).values())
                 .hasSize(3 * shardCount)
