@@ -74,7 +74,7 @@ final class Gatherer {
         isUndecided = false;
         PrefixSet wanted = now;
         for (Map.Entry<List<String>, Long> group : rates.entrySet()) {
-            if (group.getValue() < rules.limit(RATE_MIN, 1)) continue;
+            if (group.getValue() < rules.limit(rules.rate(RATE_MIN), 1)) continue;
             if (candidates.size() >= PrefixSet.COUNT_MAX
                     && group.getKey().stream().noneMatch(candidates::containsKey)) continue;
             List<String> missing = group.getKey().stream()
