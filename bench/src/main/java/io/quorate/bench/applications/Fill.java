@@ -9,17 +9,17 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.stream.LongStream;
 
 /// Follows the rate of an application while other keys make its table split.
 final class Fill {
-    private static final int PIPELINE = 2_000;
+    private static final int KEYS_A_REQUEST = 2_000;
     private static final int ANSWER_MILLIS = 120_000;
     /// Moves that last longer after the last key are stuck.
     private static final Duration MOVES_MAX = Duration.ofMinutes(15);
@@ -75,15 +75,13 @@ final class Fill {
     private static long write(InetSocketAddress node, ApplicationsOptions options) throws IOException {
         String value = "v".repeat(options.valueBytes());
         try (var client = new RespClient(node, ANSWER_MILLIS)) {
-            for (long first = 0; first < options.fillKeys() && !Thread.interrupted(); first += PIPELINE) {
-                List<String[]> requests = LongStream.range(first, Math.min(first + PIPELINE, options.fillKeys()))
-                        .mapToObj(number -> new String[] {"SET", "other:" + number, value})
-                        .toList();
-                client.send(requests);
-                for (String[] request : requests) {
-                    Object reply = client.receive();
-                    if (!"OK".equals(reply)) throw new IOException("SET " + request[1] + ": " + reply);
-                }
+            for (long first = 0; first < options.fillKeys() && !Thread.interrupted(); first += KEYS_A_REQUEST) {
+                List<String> words = new ArrayList<>(List.of("MSET"));
+                for (long number = first; number < Math.min(first + KEYS_A_REQUEST, options.fillKeys()); number++)
+                    words.addAll(List.of("other:" + number, value));
+                client.send(List.<String[]>of(words.toArray(String[]::new)));
+                Object reply = client.receive();
+                if (!"OK".equals(reply)) throw new IOException("MSET " + words.get(1) + ": " + reply);
             }
         }
         return System.nanoTime();
