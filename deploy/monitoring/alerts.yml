@@ -64,7 +64,7 @@ groups:
           description: Check the node's disk, processor and network.
       - alert: QuorateLeadersFlap
         # A rolling restart changes each leader a few times, and then ends.
-        expr: max by (job) (increase(quorate_cluster_elections_total[10m]) / quorate_cluster_partitions) > 1
+        expr: max by (job) (increase(quorate_cluster_elections_total[10m]) / clamp_min(quorate_cluster_partitions, 12)) > 1
         for: 30m
         labels: {severity: warning}
         annotations:

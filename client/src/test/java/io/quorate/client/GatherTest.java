@@ -46,6 +46,8 @@ class GatherTest {
     void gatheredKeysAreFoundInEveryWay() throws Exception {
         assertThat(ask("TABLE EXPLAIN default"))
                 .contains("Whole: one partition has all slots", "No split has paid yet");
+        for (int node = 0; node < cluster.size(); node++)
+            assertThat(ask("CLUSTER SLOTS")).contains(", " + cluster.directPort(node) + ", ");
         List<String> keys = IntStream.range(0, 300)
                 .mapToObj(i -> List.of("q:%d", "{q:%d}lock", "k%d").get(i % 3).formatted(i))
                 .toList();

@@ -44,12 +44,15 @@ public record Arrangement(Spreading spreading, GatherMode mode, GatheredKeys gat
     }
 
     private String whyWhole() {
-        return "one partition has all slots, so no request pays for a transaction between them. "
+        return "one partition has all slots"
+                + (gathered.isEmpty()
+                        ? ", so no request pays for a transaction between them. "
+                        : ", apart from the gathered keys. ")
                 + switch (spreading) {
                     case WHOLE ->
                         "No split has paid yet: it splits when its thread is busy while others are idle, from "
                                 + (Spreading.LARGE_WEIGHT >> 20) + " MiB on (each key counts " + Spreading.KEY_WEIGHT
-                                + " bytes more), or when further nodes can take data.";
+                                + " bytes more), or when further nodes can take data. With split-bytes on one of its tables, it splits earlier.";
                     case FROM_BIRTH -> "It has begun with initial-partitions=1, and splits as soon as it grows.";
                     case FOR_NODES, BY_SIZE, BY_LOAD -> "It is about to split, because " + whySpread();
                 };

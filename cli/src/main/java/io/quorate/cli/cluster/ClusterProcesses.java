@@ -32,6 +32,8 @@ public final class ClusterProcesses implements AutoCloseable {
             "rows.cache-bytes=8mb",
             "rows.backlog-bytes=8mb");
 
+    private static final String BEGINS_WHOLE = "--set=initial-partitions=0";
+
     /// JVM flags for nodes that run only for seconds: compile once, and quickly.
     public static final List<String> BRIEF = List.of("-XX:TieredStopAtLevel=1");
 
@@ -105,6 +107,11 @@ public final class ClusterProcesses implements AutoCloseable {
     public static ClusterProcesses startWhole(int count, Path folder) throws IOException {
         String classPath = System.getProperty("java.class.path");
         return start(local(count, folder), folder, BRIEF, List.of("--partition=one"), classPath);
+    }
+
+    /// Starts a short-lived cluster on loopback with the default layout: it begins whole, and gathers by itself.
+    public static ClusterProcesses startUsual(int count, Path folder) throws IOException {
+        return start(local(count, folder), folder, BRIEF, List.of(BEGINS_WHOLE), System.getProperty("java.class.path"));
     }
 
     /// Starts a short-lived cluster on loopback without plain ports, and waits until it serves. [#port] and
@@ -230,7 +237,7 @@ public final class ClusterProcesses implements AutoCloseable {
         // Only this machine reaches a network namespace of our own.
         if (!site.before().isEmpty()) words.add("--no-protected-mode");
         // Faults and tests are to meet requests that cross partitions. Earlier versions always begin with 64.
-        if (classPaths[node].equals(System.getProperty("java.class.path")))
+        if (classPaths[node].equals(System.getProperty("java.class.path")) && !options.contains(BEGINS_WHOLE))
             words.addAll(List.of("--set=initial-partitions=64", "--set=gather=manual"));
         words.addAll(options);
         for (String assignment : SMALL) words.add("--set=" + assignment);

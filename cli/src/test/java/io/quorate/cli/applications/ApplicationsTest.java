@@ -10,6 +10,7 @@ import io.quorate.cli.node.NodeProcess;
 import io.quorate.cli.status.ClusterReport;
 import io.quorate.cli.status.ClusterReport.Partition;
 import io.quorate.core.partition.HashSlot;
+import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -90,6 +91,21 @@ class ApplicationsTest {
                 boolean isFaulty = newestEpochs(cluster) != before;
                 assertThat(accounts).allMatch(each -> isFaulty || each.isPerfect(), "without a fault");
             }
+        }
+    }
+
+    @Test
+    @Tag("faults")
+    void applicationsWorkOnTheDefaultClusterWhileItSplits() throws Exception {
+        try (var cluster = ClusterProcesses.startUsual(NODES, folder);
+                var applications = Applications.start(Application.ALL, cluster.port(0), cluster.port(1));
+                var operator = new RespClient(cluster.port(2))) {
+            applications.awaitDone(JOBS);
+            assertThat(operator.ask("GATHER", "ADD", "default", "bull", "celery", "unacked", "queue"))
+                    .isEqualTo("OK");
+            assertThat(operator.ask("TABLE", "SPLIT", "default", "k")).isEqualTo("OK");
+            applications.awaitDone(JOBS);
+            assertThat(applications.finish()).allMatch(Account::isPerfect, "without a fault");
         }
     }
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// Kills nodes under applications that use client libraries with their defaults, and as docs/guides/clients.md advises.
-@Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 @Tag("faults")
 class FailoverTest {
@@ -26,11 +26,21 @@ class FailoverTest {
     private Path folder;
 
     @Test
+    @Tag("slow")
     void everyLibraryIsServedAgainToldNothingWrongAndFindsTheNewLeader() throws Exception {
+        killNodes(() -> ClusterProcesses.startWithShards(NODES, folder, ClusterProcesses.BRIEF));
+    }
+
+    @Test
+    void everyLibraryOutlivesTheOnlyLeaderOfAWholeTable() throws Exception {
+        killNodes(() -> ClusterProcesses.startUsual(NODES, folder));
+    }
+
+    private static void killNodes(Callable<ClusterProcesses> cluster) throws Exception {
         Scripts.install();
         long seed = Soak.seed();
         // A separate cluster, because a node that was in trouble leads nothing for a while.
-        try (var nodes = ClusterProcesses.startWithShards(NODES, folder, ClusterProcesses.BRIEF);
+        try (var nodes = cluster.call();
                 var workload = new LiveWorkload(new SplittableRandom(seed))) {
             // On a busy machine a node may pause while the cluster forms, and then lead nothing. That node is the
             // witness, which never dies and can be asked for the leaders.

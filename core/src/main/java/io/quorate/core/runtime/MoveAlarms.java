@@ -4,6 +4,7 @@ import io.quorate.core.control.PartitionId;
 import io.quorate.core.node.Node;
 import io.quorate.core.shard.move.Moves;
 import io.quorate.core.table.LoadReport;
+import io.quorate.core.table.Spreading;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,10 +31,11 @@ final class MoveAlarms {
         }
         for (LoadReport.Led led : moves.loads()) {
             PartitionId id = PartitionId.of(led.partition());
-            if (led.bytes() <= COMMON_BYTES_MAX || !node.metadata().placements().isCommon(id)) continue;
+            if (led.bytes() + Spreading.KEY_WEIGHT * led.keyCount() <= COMMON_BYTES_MAX
+                    || !node.metadata().placements().isCommon(id)) continue;
             alarms.add(
                     "the gathered keys in partition " + id
-                            + " have more than 2 GiB, and never split: delete some, or see GATHER LIST and GATHER REMOVE a prefix");
+                            + " take as long to copy as 2 GiB, and never split: delete some, or see GATHER LIST and GATHER REMOVE a prefix");
         }
         return alarms;
     }

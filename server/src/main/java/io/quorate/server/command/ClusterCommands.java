@@ -228,7 +228,11 @@ final class ClusterCommands {
         boolean withCopies = SessionState.of(((Connection) execution.caller())).readsCopies();
         boolean isTls = isTls(execution);
         List<Reply> all = new ArrayList<>();
-        for (Run run : withCopies ? leadersFirst(topology.runsWithCopies()) : topology.runs()) {
+        List<Run> runs = topology.runs();
+        // Clients forget the nodes that this reply lacks, and must know another one when the only leader dies.
+        if (withCopies) runs = leadersFirst(topology.runsWithCopies());
+        else if (runs.size() == 1) runs = topology.runsWithCopies();
+        for (Run run : runs) {
             Optional<Reply> leader = topology.place(run.leader()).flatMap(place -> node(place, isTls));
             if (leader.isEmpty()) continue;
             List<Reply> entry = new ArrayList<>();
@@ -236,20 +240,30 @@ final class ClusterCommands {
             entry.add(Reply.integer(run.last()));
             entry.add(leader.get());
             for (NodeId copy : run.copies()) {
-                topology.place(copy).flatMap(place -> node(place, isTls)).ifPresent(entry::add);
+                topology.place(copy)
+                        .filter(place -> withCopies || !topology.suspects(place))
+                        .flatMap(place -> node(place, isTls))
+                        .ifPresent(entry::add);
             }
             all.add(Reply.array(entry));
         }
         return Reply.array(all);
     }
 
-    /// The runs with each leader's first run in front, and that run without replicas. redis-py keeps the role that it
-    /// first sees for a node, and sends requests for all masters to no replica.
+    /// The runs with each leader's first run in front, and that run without other leaders. redis-py keeps the role
+    /// that it first sees for a node, and sends requests for all masters to no replica.
     private static List<Run> leadersFirst(List<Run> runs) {
         Map<NodeId, Run> first = new LinkedHashMap<>();
         for (Run run : runs) first.putIfAbsent(run.leader(), run);
         List<Run> ordered = new ArrayList<>();
-        for (Run run : first.values()) ordered.add(new Run(run.first(), run.last(), run.leader(), List.of()));
+        for (Run run : first.values())
+            ordered.add(new Run(
+                    run.first(),
+                    run.last(),
+                    run.leader(),
+                    run.copies().stream()
+                            .filter(copy -> !first.containsKey(copy))
+                            .toList()));
         for (Run run : runs) if (!run.equals(first.get(run.leader()))) ordered.add(run);
         return ordered;
     }
