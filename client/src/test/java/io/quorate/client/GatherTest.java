@@ -60,7 +60,8 @@ class GatherTest {
             assertThat(ask("TABLE EXPLAIN default"))
                     .contains("Spread: TABLE SPLIT", "begin with 'q:' lie in one common");
             assertThat(ask("TABLE PARTITIONS default")).containsPattern("last-slot, -1, .* keys, 200,");
-            for (ReadPlan plan : List.of(early, client.plan(Selection.keys("*"), 4)))
+            for (ReadPlan plan :
+                    List.of(early, client.plan(Selection.keys("*"), 4), client.planSnapshot(Selection.keys("*"), 4)))
                 assertThat(PartitionsTest.read(client, plan)).containsExactlyInAnyOrderElementsOf(keys);
         }
         long count = 0;
