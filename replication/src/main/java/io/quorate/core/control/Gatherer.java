@@ -43,6 +43,9 @@ final class Gatherer {
     /// For each automatic prefix, the rounds in a row with too few joint requests. Idle rounds do not count.
     private final SortedMap<String, Integer> rareRounds = new TreeMap<>();
 
+    /// The groups of the last hour of a whole placement, with the rounds since each was reported.
+    private final Map<List<String>, Integer> remembered = new LinkedHashMap<>();
+
     private boolean isUndecided;
 
     Gatherer(Rules rules) {
@@ -58,6 +61,21 @@ final class Gatherer {
     /// True if the last round has found a group whose figures are not known yet.
     boolean isUndecided() {
         return isUndecided;
+    }
+
+    /// Notes the groups of a placement that has no reason to split yet. The load that gives it one may starve them.
+    void remember(List<UseReport.Group> groups) {
+        remembered.replaceAll((_, rounds) -> rounds + 1);
+        remembered.values().removeIf(rounds -> rounds > RELEASE_ROUNDS);
+        for (UseReport.Group group : groups) {
+            boolean hasRoom = remembered.size() < PrefixSet.COUNT_MAX || remembered.containsKey(group.prefixes());
+            if (hasRoom && group.rate() >= RATE_MIN) remembered.put(group.prefixes(), 0);
+        }
+    }
+
+    /// The groups that were [noted][#remember].
+    Stream<UseReport.Group> remembered(int placement) {
+        return remembered.keySet().stream().map(prefixes -> new UseReport.Group(placement, prefixes, RATE_MIN));
     }
 
     /// The prefixes that should be gathered: more than now, fewer, or the same.

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Decides, on the controller, when a placement that has begun whole is spread, and which keys are gathered.
 ///
@@ -110,8 +111,15 @@ public final class LayoutPlanner {
         boolean isAuto = metadata.placements().policy().gather() == GatherMode.AUTO;
         List<UseReport.Group> groups = round.uses().stream()
                 .flatMap(its -> its.groups().stream())
-                .filter(group -> isAuto && group.placement() == id && (!isWhole || reason.isPresent()))
+                .filter(group -> isAuto && group.placement() == id)
                 .toList();
+        if (isWhole && reason.isEmpty()) {
+            memory.gatherer.remember(groups);
+            groups = List.of();
+        } else if (isWhole && isAuto) {
+            groups = Stream.concat(groups.stream(), memory.gatherer.remembered(id))
+                    .toList();
+        }
         PrefixSet wanted =
                 memory.gatherer.next(keys.next(), groups, isAuto ? round.figuresOf(id) : Collections.emptyMap());
         if (keys.isChanging()) return Optional.empty();

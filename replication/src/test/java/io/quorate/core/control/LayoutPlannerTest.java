@@ -98,6 +98,18 @@ class LayoutPlannerTest {
     }
 
     @Test
+    void aQueueThatStallsAtTheFirstSplitIsGatheredAllTheSame() {
+        pass(1);
+        groups = List.of();
+        figures = UseReport.Figures.NONE;
+        pass(HOUR / 2);
+        keyCount = 5_000_000;
+        pass(2);
+        assertThat(prefixes()).containsExactly("post:", "timeline");
+        assertThat(spans().spreading()).isEqualTo(Spreading.WHOLE);
+    }
+
+    @Test
     void furtherNodesTakeDataEarlier() {
         metadata = cluster(5, LayoutPolicy.USUAL.with(GatherMode.MANUAL));
         pass(3);
