@@ -57,11 +57,19 @@ final class MetadataStorm {
 
     /// @param counts receives the number of changes of each kind that were made and refused
     static Optional<String> run(long seed, Rules rules, Map<String, Integer> counts) {
-        return new MetadataStorm(seed, rules, counts).run();
+        return new MetadataStorm(seed, rules, counts).run().or(() -> new MetadataStorm(seed, rules, counts).runWhole());
+    }
+
+    /// Changes the layout of a cluster that has begun whole, and sends each change twice.
+    private Optional<String> runWhole() {
+        apply(formed(FeatureLevel.GATHERING).beginningWith(LayoutPolicy.USUAL));
+        changeLayout();
+        changeLayout();
+        return judge.verdict();
     }
 
     private Optional<String> run() {
-        apply(formed());
+        apply(formed(1));
         if (random.nextBoolean()) apply(new Change.Raised(1));
         for (int step = 0; step < STEPS && judge.verdict().isEmpty(); step++) apply(change());
         changeUsers();
@@ -246,9 +254,9 @@ final class MetadataStorm {
             judge.broken("encoding lost something");
     }
 
-    private Change formed() {
+    private Change.Formed formed(int level) {
         List<Newcomer> founders = new ArrayList<>();
-        for (int i = 0; i < 3; i++) founders.add(newcomer(new ProcessId(new NodeId(i), 1)));
+        for (int i = 0; i < 3; i++) founders.add(newcomer(new ProcessId(new NodeId(i), level)));
         ReplicaSet all = ReplicaSet.of(
                 founders.stream().map(founder -> founder.process().node()).toList());
         return new Change.Formed(7, PARTITIONS, founders, Preset.STRONG.table("default"), List.of(), List.of(all, all));
