@@ -7,6 +7,7 @@ import io.quorate.core.table.UseReport;
 import io.quorate.core.table.WatchedPrefix;
 import io.quorate.core.table.WatchedPrefix.Objection;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,8 +94,8 @@ final class Gatherer {
         PrefixSet wanted = now;
         for (Map.Entry<List<String>, Long> group : rates.entrySet()) {
             if (group.getValue() < rules.limit(rules.rate(RATE_MIN), 1)) continue;
-            if (candidates.size() >= PrefixSet.COUNT_MAX
-                    && group.getKey().stream().noneMatch(candidates::containsKey)) continue;
+            if (candidates.size() >= PrefixSet.COUNT_MAX && Collections.disjoint(candidates.keySet(), group.getKey()))
+                continue;
             List<String> missing = group.getKey().stream()
                     .filter(prefix -> !now.hasName(prefix))
                     .toList();
