@@ -64,6 +64,7 @@ public final class CommandNames {
         xinfo consumers groups help stream;
             counter add help;
         bulk help pace plan position read;
+        gather add help list remove;
         node add help layout maintenance remove replace report rewind upgrade;
         table alter create describe drop explain help hotkeys list moves partitions split
         """;
