@@ -3,7 +3,7 @@ package io.quorate.core.table;
 /// The reason why a placement by hash is whole or spread, which decides when its partitions split. A placement only
 /// passes to later values, so it never flaps. The names are part of the encoding.
 public enum Spreading {
-    /// It has begun in one partition, and no split has paid yet.
+    /// The placement has begun in one partition, and no split has paid yet.
     WHOLE,
     /// The cluster has more nodes than the placement has replicas.
     FOR_NODES,
@@ -11,7 +11,7 @@ public enum Spreading {
     BY_SIZE,
     /// A leader's thread was busy while others were idle. Every thread gets partitions.
     BY_LOAD,
-    /// It has begun with `initial-partitions`, or in an older release, and splits early.
+    /// The placement has begun with `initial-partitions`, or in an older release, and splits early.
     FROM_BIRTH;
 
     /// The weight from which a partition splits: 24 s at the usual `move-rate`, and some minutes under load.

@@ -11,7 +11,7 @@ public record WatchedPrefix(int placement, String prefix, Objection objection) {
         NONE,
         /// The keys have no common beginning.
         EMPTY,
-        /// They are too large for one partition.
+        /// The keys are too large for one partition.
         LARGE,
         /// Few of their requests are joint.
         RARE,
