@@ -1,6 +1,5 @@
 package io.quorate.server.script;
 
-import io.quorate.core.command.CutShort;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.script.Calls;
@@ -13,15 +12,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import org.jspecify.annotations.Nullable;
 
 /// The Lua interpreter, made on a thread of its own: loading and linking the library takes some hundred milliseconds.
 /// A script that comes earlier waits.
 public final class LateInterpreter implements Interpreter {
-    /// Longest run on the shard's thread, which does nothing else meanwhile. A script that needs more runs again beside
-    /// that thread: see [LongScripts].
-    private static final long TURN_NANOS = 10_000_000;
-
     /// Longest run of a library's code, which only registers its functions. As in Redis.
     private static final Limit LOADING = Limit.of(Duration.ofMillis(500));
 
@@ -71,16 +65,12 @@ public final class LateInterpreter implements Interpreter {
         interpreter().compile(script);
     }
 
-    private static @Nullable RuntimeException endOfTurn(long nanos) {
-        return nanos > TURN_NANOS ? new CutShort() : null;
-    }
-
     @Override
     public Reply run(Script script, List<byte[]> keys, List<byte[]> arguments, Calls calls) {
         LongScripts.Work work = LongScripts.current();
         if (work != null) return work.run(lua -> lua.run(script, keys, arguments, work.inTurns(calls)));
         LuaInterpreter interpreter = interpreter();
-        interpreter.limit(LateInterpreter::endOfTurn);
+        interpreter.limit(new TurnLimit());
         return interpreter.run(script, keys, arguments, calls);
     }
 
@@ -106,7 +96,7 @@ public final class LateInterpreter implements Interpreter {
         LongScripts.Work work = LongScripts.current();
         if (stateful.has(library)) {
             return work == null
-                    ? stateful.call(library, function, keys, arguments, calls, LateInterpreter::endOfTurn)
+                    ? stateful.call(library, function, keys, arguments, calls, new TurnLimit())
                     : stateful.call(library, function, keys, arguments, calls, work);
         }
         if (work != null) {
@@ -116,7 +106,7 @@ public final class LateInterpreter implements Interpreter {
             });
         }
         LuaInterpreter interpreter = interpreter();
-        interpreter.limit(LateInterpreter::endOfTurn);
+        interpreter.limit(new TurnLimit());
         return interpreter.call(library, function, keys, arguments, calls);
     }
 

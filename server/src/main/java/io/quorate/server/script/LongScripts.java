@@ -253,7 +253,7 @@ public final class LongScripts implements ScriptExecutor {
 
         /// Ends a run when the work is cut short.
         Limit limit() {
-            return _ -> isCut() ? new CutShort() : null;
+            return (_, _) -> isCut() ? new CutShort() : null;
         }
 
         /// The same commands, each in a turn.

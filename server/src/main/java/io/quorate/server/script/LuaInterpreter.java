@@ -73,7 +73,7 @@ final class LuaInterpreter implements Interpreter {
     private final long watch;
     private final int next;
     private @Nullable Run run;
-    private Limit limit = _ -> null;
+    private Limit limit = (_, _) -> null;
 
     /// @param memoryBytesMax most memory of all values of Lua
     /// @param takenBytesMax most bytes that a script may hand to a command, or return
@@ -263,7 +263,7 @@ final class LuaInterpreter implements Interpreter {
         Run running = run;
         if (running == null) return true;
         if (running.end == null && memory.isExhausted()) running.end = memory.exhausted();
-        if (running.end == null) running.end = limit.endAfter(System.nanoTime() + moreNanos - running.beganNanos);
+        if (running.end == null) running.end = limit.endAfter(System.nanoTime() - running.beganNanos, moreNanos);
         return running.end == null;
     }
 

@@ -140,7 +140,7 @@ final class StatefulLibraries {
         if (logged != changes) lua.journal().settle(logged.undecided == null);
         logged = changes;
         if (loaded.own == null) {
-            lua.limit(_ -> null); // the same code has ended in time once
+            lua.limit((_, _) -> null); // the same code has ended in time once
             loaded.own = lua.load(library.name(), library.source());
             loaded.hasHiddenState = lua.journal().hasFoundHiddenState();
         }

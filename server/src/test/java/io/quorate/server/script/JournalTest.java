@@ -129,9 +129,9 @@ class JournalTest {
             assertThat(call(lua, library, "show")).isEqualTo(call(plain, model, "show"));
 
             int[] looks = {0};
-            lua.limit(_ -> looks[0]++ > 100 ? new CutShort() : null);
+            lua.limit((_, _) -> looks[0]++ > 100 ? new CutShort() : null);
             assertThatThrownBy(() -> call(lua, library, "change", new byte[0])).isInstanceOf(CutShort.class);
-            lua.limit(_ -> null);
+            lua.limit((_, _) -> null);
             assertThat(call(lua, library, "show")).isEqualTo(call(plain, model, "show"));
 
             assertThat(call(lua, library, "change")).isEqualTo(call(plain, model, "change"));
