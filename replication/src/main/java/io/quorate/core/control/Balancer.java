@@ -44,7 +44,14 @@ public final class Balancer {
     }
 
     /// A partition with the nodes that it should have, its leader first.
-    private record Placed(PartitionId id, Placement placement, List<NodeId> nodes, Load load) {}
+    private record Placed(PartitionId id, Placement placement, List<NodeId> nodes, Load load) {
+        /// True for a common partition while keys arrive or leave. A new leader would cancel the move, and then search
+        /// the whole partition for strays.
+        boolean isGathering() {
+            Spans spans = placement.spans();
+            return spans.common() == id.number() && spans.gathered().isChanging();
+        }
+    }
 
     private final Rules rules;
     private final Map<PartitionId, Long> pinnedRounds = new TreeMap<>();
@@ -175,6 +182,7 @@ public final class Balancer {
             NodeId to = partition.load().clients().orElse(null);
             Load last = lastLoads.get(partition.id());
             if (!hasAllSlots
+                    || partition.isGathering()
                     || to == null
                     || last == null
                     || !last.clients().equals(Optional.of(to))
@@ -208,7 +216,7 @@ public final class Balancer {
             own.sort(Comparator.comparingLong(this::sizeOf).reversed());
             for (Placed each : own) {
                 long size = sizeOf(each);
-                if (size == 0 || pinnedRounds.containsKey(each.id())) continue;
+                if (size == 0 || each.isGathering() || pinnedRounds.containsKey(each.id())) continue;
                 for (NodeId to : lightest) {
                     if (level(to, size + size / 4) >= level(from, 0)) break;
                     List<NodeId> pins = pinsOf(each, from, to, ring);

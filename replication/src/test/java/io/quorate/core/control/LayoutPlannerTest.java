@@ -3,6 +3,7 @@ package io.quorate.core.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.GatherMode;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rules;
@@ -14,6 +15,7 @@ import io.quorate.core.table.WatchedPrefix;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -107,6 +109,27 @@ class LayoutPlannerTest {
         pass(2);
         assertThat(prefixes()).containsExactly("post:", "timeline");
         assertThat(spans().spreading()).isEqualTo(Spreading.WHOLE);
+    }
+
+    @Test
+    void theLeaderOfGatheredKeysFollowsItsClientsOnlyBetweenChanges() {
+        metadata = cluster(3, SPREAD);
+        pass(2);
+        finishGathering();
+        var common = new PartitionId(1, spans().common());
+        NodeId follower = Ring.of(metadata)
+                .replicas(metadata.placements().byId().firstEntry().getValue(), common.number())
+                .getLast();
+        Map<PartitionId, Balancer.Load> loads = new TreeMap<>();
+        metadata.placements().forEach((id, _) -> loads.put(id, new Balancer.Load(0, 0)));
+        loads.put(common, new Balancer.Load(0, 5_000, Optional.of(follower)));
+        Metadata steady = metadata;
+        apply(new Change.Gathered(1, 1, spans().gathered().next().with(List.of("bull:"), GatherMode.AUTO)));
+
+        var balancer = new Balancer(Rules.ALL);
+        for (int round = 0; round < 5; round++)
+            assertThat(balancer.next(metadata, loads)).isEmpty();
+        assertThat(balancer.next(steady, loads)).containsExactly(new Change.Pinned(common, List.of(follower)));
     }
 
     @Test
