@@ -114,7 +114,7 @@ final class LoadSurvey implements PeerService {
                 .toList();
         Map<ShardId, LoadReport> reports = new TreeMap<>();
         Map<ShardId, UseReport> uses = new TreeMap<>();
-        watched.ifPresent(its -> uses.put(node.shard(), ownUses.report(its)));
+        watched.ifPresent(its -> uses.put(node.shard(), usesOf(its)));
         Set<String> raised = new TreeSet<>(ownAlarms.get());
         calls.call(others, (to, request) -> channel.send(to, sink -> putQuestion(request, table, watched, sink)))
                 .onAnswer((from, answer) -> {
@@ -141,6 +141,12 @@ final class LoadSurvey implements PeerService {
                     alarms = raised.stream().limit(ALARMS_MAX).toList();
                     then.accept(reports, uses);
                 });
+    }
+
+    private UseReport usesOf(List<WatchedPrefix> watched) {
+        UseReport uses = ownUses.report(watched);
+        bandwidth.measured(uses.work());
+        return uses;
     }
 
     /// The last known alarms of all shards of the cluster.
@@ -221,7 +227,7 @@ final class LoadSurvey implements PeerService {
                 freeBytes.put(NodeId.decode(message), message.getVarint());
             alarms = getAlarms(message);
         }
-        UseReport uses = isController && message.remaining() > 0 ? ownUses.report(getWatched(message)) : null;
+        UseReport uses = isController && message.remaining() > 0 ? usesOf(getWatched(message)) : null;
         channel.send(from, sink -> {
             sink.putByte(ANSWER);
             request.encode(sink);

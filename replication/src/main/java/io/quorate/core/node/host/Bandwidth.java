@@ -1,5 +1,6 @@
 package io.quorate.core.node.host;
 
+import io.quorate.core.table.UseReport;
 import java.util.function.LongSupplier;
 
 /// The limit on the bytes that one node sends for moves: of spans, and of whole copies to new replicas. While clients
@@ -18,6 +19,10 @@ public final class Bandwidth {
 
     /// Each step is followed by a rest of so many times its length: it also causes compactions, on several nodes.
     private static final int REST_FACTOR = 7;
+    /// As above, while the shard's thread uses at most the second share of a core, and its machine has the third left.
+    private static final int SPARE_REST_FACTOR = 1;
+    private static final int THREAD_PERCENT_MAX = 70;
+    private static final int IDLE_PERCENT_MIN = 50;
 
     private static final long REST_NANOS_MAX = 5_000_000_000L;
     private static final double NANOS_PER_SECOND = 1e9;
@@ -31,6 +36,7 @@ public final class Bandwidth {
     private long debtNanos;
     private long meanRate;
     private boolean isYielding;
+    private int restFactor = REST_FACTOR;
     private long restedNanos;
 
     public Bandwidth(LongSupplier nowNanos) {
@@ -58,6 +64,12 @@ public final class Bandwidth {
         return meanRate;
     }
 
+    /// Learns of the use of processors in the last seconds. Clients that leave time over lose little to a move.
+    public void measured(UseReport.Work work) {
+        boolean hasTime = work.threadPercent() <= THREAD_PERCENT_MAX && work.idlePercent() >= IDLE_PERCENT_MIN;
+        restFactor = hasTime ? SPARE_REST_FACTOR : REST_FACTOR;
+    }
+
     /// True while clients keep the cluster busy.
     boolean isYielding() {
         return isYielding;
@@ -67,7 +79,7 @@ public final class Bandwidth {
     public void worked(long beganNanos) {
         if (!isYielding) return;
         long now = nowNanos.getAsLong();
-        restedNanos = now + restNanos() + REST_FACTOR * Math.min(now - beganNanos, WAIT_NANOS_MAX);
+        restedNanos = now + restNanos() + restFactor * Math.min(now - beganNanos, WAIT_NANOS_MAX);
     }
 
     /// The time for which a step that can wait should do so, beside [#waitNanos].

@@ -2,6 +2,8 @@ package io.quorate.core.node.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.table.UseReport;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class BandwidthTest {
@@ -28,6 +30,21 @@ class BandwidthTest {
                 .isEqualTo(70 * MILLI);
         bandwidth.leads(0);
         assertThat(bandwidth.restNanos()).isZero();
+    }
+
+    @Test
+    void restsAreShortWhileThreadAndMachineHaveTimeLeft() {
+        bandwidth.leads(1_000);
+        bandwidth.measured(new UseReport.Work(30, 120));
+        work(10 * MILLI);
+        assertThat(bandwidth.restNanos()).isEqualTo(10 * MILLI);
+
+        for (UseReport.Work busy : List.of(new UseReport.Work(95, 700), new UseReport.Work(30, 10))) {
+            nowNanos += bandwidth.restNanos();
+            bandwidth.measured(busy);
+            work(10 * MILLI);
+            assertThat(bandwidth.restNanos()).isEqualTo(70 * MILLI);
+        }
     }
 
     @Test
