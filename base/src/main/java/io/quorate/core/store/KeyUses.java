@@ -20,11 +20,29 @@ public final class KeyUses {
     /// The number of uses that [#seconds] reflects.
     private int reflectedCount;
 
+    /// The uses that `RESTORE` has given to keys which were not used since; null until it gives one.
+    private @Nullable Map<Integer, GivenUse> given;
+
     private final List<Integer> unknown = new ArrayList<>(0);
 
     void add(int key) {
         if (count == used.length) used = Arrays.copyOf(used, 2 * count);
         used[count++] = key;
+        if (given != null) given.remove(key);
+    }
+
+    /// Replaces the uses of a key so far.
+    public void give(GivenUse use) {
+        if (given == null) given = new TreeMap<>();
+        given.put(use.key(), use);
+    }
+
+    boolean hasGiven() {
+        return given != null;
+    }
+
+    List<GivenUse> given() {
+        return given == null ? List.of() : List.copyOf(given.values());
     }
 
     void forEach(IntConsumer action) {
@@ -38,6 +56,8 @@ public final class KeyUses {
 
     /// The idle time of a key in seconds; 0 if the key joins the [#unknown] ones.
     public long idleSeconds(Key key) {
+        GivenUse restored = given == null ? null : given.get(key.head().hashCode());
+        if (restored != null) return restored.idleSeconds();
         if (seconds == null) seconds = new TreeMap<>();
         while (reflectedCount < count) seconds.put(used[reflectedCount++], 0L);
         return seconds.computeIfAbsent(key.head().hashCode(), hash -> {

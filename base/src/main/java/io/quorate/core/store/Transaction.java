@@ -393,6 +393,11 @@ public final class Transaction extends RowTransaction {
         if (lastUse != 0) action.accept(lastUse);
     }
 
+    /// The idle times and frequencies that `RESTORE` has given, and that no later use has replaced.
+    public List<GivenUse> givenUses() {
+        return keyUses != null && keyUses.hasGiven() ? keyUses().given() : List.of();
+    }
+
     /// The keys whose idle times were asked for and not known.
     public List<Integer> unknownIdleTimes() {
         return keyUses == null ? List.of() : keyUses.unknown();

@@ -225,7 +225,7 @@ final class CommandExecutor {
         if (features.followerReads.leavesToLeader(request, execution.transaction(), reply))
             return shard.scheduler().delay(request, WaitReason.TURN, 0);
         Verdict verdict = features.pieces.awaitBuilds(request, execution.transaction(), reply);
-        if (verdict.goesOn()) verdict = features.idleTimes.conclude(request, execution.transaction(), beganNanos);
+        if (verdict.goesOn()) verdict = features.idleTimes.conclude(request, execution, beganNanos);
         if (!verdict.goesOn()) features.longScript.free(request);
         else verdict = features.pieces.takePlace(request, reply);
         if (verdict.goesOn()) verdict = features.blocking.remote().awaitPresence(request, execution, reply);

@@ -126,7 +126,7 @@ final class Features {
         sampler = new RequestSampler(shard.env(), shard.partitions());
         hotKeys = new HotKeys(shard.env(), shard.partitions());
         caches = new Caches(shard, storage, counts, watches::isWatched);
-        idleTimes = new IdleTimes(shard, storage.memory().readBytesMax());
+        idleTimes = new IdleTimes(shard, storage.memory().readBytesMax(), caches::restore);
         room = new RoomQueue(storage.backpressure(), shard.scheduler());
         parser = new RequestParser(commands(given, storage), shard.errors());
         leaderless = new LeaderlessRequests(shard, storage, table(), forwarding, watermarks, bulk.pace());

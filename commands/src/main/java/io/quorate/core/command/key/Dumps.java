@@ -63,8 +63,8 @@ public final class Dumps {
                         .keys(KeyRange.one(1, OW, UPDATE))
                         .complexity("O(N) where N is the length of the value; O(N*log(N)) for sorted sets")
                         .summary("Sets a key to a value that `DUMP` has serialized, here or in Redis or Valkey, with a"
-                                + " time to live in milliseconds, or 0 for none. `IDLETIME` and"
-                                + " `FREQ` have no effect.")
+                                + " time to live in milliseconds, or 0 for none. `IDLETIME` sets the"
+                                + " idle time of the key, and `FREQ` its number of uses for eviction by LFU.")
                         .syntax("key ttl serialized-value [REPLACE] [ABSTTL] [IDLETIME seconds] [FREQ frequency]")
                         .does(new Restoring(limits)));
     }
@@ -169,6 +169,7 @@ public final class Dumps {
             }
             var plan = new Building.Plan(List.of(key), key, making(key, dump, deadlineMillis), (last, made) -> {
                 if (made != null) last.put(key, made.withDeadline(deadlineMillis));
+                options.use().ifPresent(use -> last.keyUses().give(use));
                 return Reply.OK;
             });
             return Building.of(execution, limits, this, plan);

@@ -4,13 +4,16 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.expiry.Deadlines;
+import io.quorate.core.store.GivenUse;
 import io.quorate.core.store.Head;
+import java.util.Optional;
 
 /// The options of `RESTORE key ttl payload ...`, in any order.
 ///
 /// @param replaces whether to overwrite an existing key
 /// @param isAbsolute whether the time to live is a deadline instead
-record RestoreOptions(boolean replaces, boolean isAbsolute) {
+/// @param use from `IDLETIME` or `FREQ`
+record RestoreOptions(boolean replaces, boolean isAbsolute, Optional<GivenUse> use) {
     private static final int FREQUENCY_MAX = 255;
 
     /// @throws Refusal if an option is unknown, or a number is out of range
@@ -19,6 +22,7 @@ record RestoreOptions(boolean replaces, boolean isAbsolute) {
         boolean isAbsolute = false;
         boolean hasIdleTime = false;
         boolean hasFrequency = false;
+        long amount = 0;
         for (int place = 4; place < execution.count(); place++) {
             boolean hasNumber = place + 1 < execution.count();
             if (execution.says(place, "REPLACE")) {
@@ -26,11 +30,12 @@ record RestoreOptions(boolean replaces, boolean isAbsolute) {
             } else if (execution.says(place, "ABSTTL")) {
                 isAbsolute = true;
             } else if (execution.says(place, "IDLETIME") && hasNumber && !hasFrequency) {
-                if (execution.integer(++place) < 0) throw new Refusal("ERR Invalid IDLETIME value, must be >= 0");
+                amount = execution.integer(++place);
+                if (amount < 0) throw new Refusal("ERR Invalid IDLETIME value, must be >= 0");
                 hasIdleTime = true;
             } else if (execution.says(place, "FREQ") && hasNumber && !hasIdleTime) {
-                long frequency = execution.integer(++place);
-                if (frequency < 0 || frequency > FREQUENCY_MAX) {
+                amount = execution.integer(++place);
+                if (amount < 0 || amount > FREQUENCY_MAX) {
                     throw new Refusal("ERR Invalid FREQ value, must be >= 0 and <= " + FREQUENCY_MAX);
                 }
                 hasFrequency = true;
@@ -38,7 +43,10 @@ record RestoreOptions(boolean replaces, boolean isAbsolute) {
                 throw new Refusal(Errors.SYNTAX);
             }
         }
-        return new RestoreOptions(replaces, isAbsolute);
+        Optional<GivenUse> use = hasIdleTime || hasFrequency
+                ? Optional.of(GivenUse.of(execution.key(1), hasFrequency, amount))
+                : Optional.empty();
+        return new RestoreOptions(replaces, isAbsolute, use);
     }
 
     /// The deadline of the key.

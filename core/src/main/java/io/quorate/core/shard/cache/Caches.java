@@ -25,6 +25,7 @@ import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.shard.request.WaitReason;
 import io.quorate.core.shard.slots.ByPrefix;
+import io.quorate.core.store.GivenUse;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
@@ -159,7 +160,8 @@ public final class Caches {
     }
 
     private void use(Command command, byte[][] arguments, int database) {
-        if (!command.usesKeys()) return;
+        // The leader counts the write of RESTORE. A use that arrived later would replace the one that it has given.
+        if (!command.usesKeys() || command.name().equals("restore")) return;
         for (byte[] key : command.keysOf(arguments)) use(Key.of(database, key), command.is(Command.Flag.DENYOOM));
     }
 
@@ -175,6 +177,14 @@ public final class Caches {
         Share share = budget.shares.get(partition);
         if (share != null) share.use(Spots.of(key.head()));
         else if (messages != null) messages.use(budget.table().name(), partition, Spots.of(key.head()));
+    }
+
+    /// Replaces the uses of a key, if this shard leads it and may evict it.
+    public void restore(GivenUse given) {
+        long spot = Spots.of(given.place());
+        for (Budget budget : budgets.values()) {
+            for (Share share : budget.shares.values()) share.ranks.restore(spot, given);
+        }
     }
 
     /// Lets a run be committed, unless it may add data to a table that is full.

@@ -1,6 +1,7 @@
 package io.quorate.core.shard.cache;
 
 import io.quorate.core.rpc.Timers;
+import io.quorate.core.store.GivenUse;
 import io.quorate.core.store.Head;
 import io.quorate.core.table.Eviction;
 import java.util.ArrayList;
@@ -25,6 +26,9 @@ final class Ranks {
     private static final int TIME_MASK = (1 << TIME_BITS) - 1;
     private static final int COUNT_MAX = (1 << COUNT_BITS) - 1;
     private static final int TIME_SHIFT = 8;
+
+    /// The longest idle time that a key is given: 24 days, which leaves as many before its age wraps.
+    private static final int GIVEN_SECONDS_MAX = Integer.MAX_VALUE / 1_000;
 
     /// The time of a table, so that the ranks of all its partitions can be compared.
     static final class Clock {
@@ -113,6 +117,13 @@ final class Ranks {
     void use(long spot, boolean knowsAll) {
         long former = ranks.get(spot);
         if (eviction != Eviction.TTL && (former != Spots.NONE || !knowsAll)) set(spot, used(former));
+    }
+
+    /// Replaces the rank of a key that has one, if the policy goes by the given figure.
+    void restore(long spot, GivenUse given) {
+        if (ranks.get(spot) == Spots.NONE) return;
+        if (isAge(eviction)) set(spot, clock.millis() - 1_000 * Math.min(given.idleSeconds(), GIVEN_SECONDS_MAX));
+        else if (isByFrequency(eviction) && given.isFrequency()) set(spot, frequency(given.amount(), clock.millis()));
     }
 
     void remove(long spot) {

@@ -2,6 +2,7 @@ package io.quorate.core.shard.idle;
 
 import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 
+import io.quorate.core.command.Execution;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -15,6 +16,7 @@ import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.shard.request.WaitReason;
+import io.quorate.core.store.GivenUse;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
@@ -33,17 +36,24 @@ import java.util.function.Supplier;
 /// ```
 /// question: | 1 u8 | request id | key u32 ... |
 /// answer:   | 2 u8 | request id | seconds ... |
+/// given:    | 3 u8 | request id, unused | given use ... |
 /// ```
 public final class IdleTimes implements PeerService {
     private static final int QUESTION = 1;
     private static final int ANSWER = 2;
+    private static final int GIVEN = 3;
     private static final long SECOND = 1_000_000_000;
     private static final int QUESTION_KEYS_MAX = 100_000;
+    private static final int GIVEN_KEYS_MAX = 20_000;
+
+    /// Older nodes read a request id before they ignore a message of an unknown kind.
+    private static final RequestId NO_REQUEST = new RequestId(0, 0);
 
     /// Most questions for one request. A script that lists keys may find new ones in each run; these then have 0.
     private static final int QUESTIONS_MAX = 16;
 
-    /// The uses that a shard remembers: at most 2 MiB, and a sixteenth of the bytes that a command may read.
+    /// The uses that a shard remembers: at most 2 MiB, and a sixteenth of the bytes that a command may read. Restored
+    /// idle times take half as much again.
     private static final int SLOTS_MAX = 1 << 18;
 
     private static final int READ_BYTES_OF_SLOT = 16 * Long.BYTES;
@@ -58,6 +68,7 @@ public final class IdleTimes implements PeerService {
     private final ShardContext shard;
     private final LastUses uses;
     private final IntConsumer use;
+    private final Consumer<GivenUse> eviction;
 
     /// The shards that cannot be asked, each with the time since when.
     private final Map<ShardId, Long> awayNanos = new TreeMap<>();
@@ -69,8 +80,10 @@ public final class IdleTimes implements PeerService {
     private PeerCalls<ByteSource> calls;
     private long lookedNanos;
 
-    public IdleTimes(ShardContext shard, long readBytesMax) {
+    /// @param eviction takes the uses that `RESTORE` has given on any shard, once their keys are written
+    public IdleTimes(ShardContext shard, long readBytesMax, Consumer<GivenUse> eviction) {
         this.shard = shard;
+        this.eviction = eviction;
         lookedNanos = shard.env().monotonicNanos();
         uses = new LastUses(lookedNanos, (int) Math.min(SLOTS_MAX, readBytesMax / READ_BYTES_OF_SLOT));
         use = uses::use;
@@ -96,7 +109,8 @@ public final class IdleTimes implements PeerService {
     }
 
     /// Notes the uses of a run, or drops the run if it has missed idle times.
-    public Verdict conclude(Request request, Transaction run, long beganNanos) {
+    public Verdict conclude(Request request, Execution execution, long beganNanos) {
+        Transaction run = execution.transaction();
         List<Integer> unknown = run.unknownIdleTimes();
         if (!unknown.isEmpty() && request.state(FOUND, Found::new).questionCount++ < QUESTIONS_MAX) {
             request.run().release(request);
@@ -108,7 +122,30 @@ public final class IdleTimes implements PeerService {
             uses.advance(beganNanos);
             run.forEachUse(use);
         }
+        List<GivenUse> given = run.givenUses();
+        if (!given.isEmpty()) execution.effect(() -> announce(given));
         return CONTINUE;
+    }
+
+    /// Tells all shards, because each may know of an earlier use, and the least idle time counts.
+    private void announce(List<GivenUse> given) {
+        given.forEach(this::take);
+        for (int from = 0; from < given.size(); from += GIVEN_KEYS_MAX) {
+            List<GivenUse> some = given.subList(from, Math.min(given.size(), from + GIVEN_KEYS_MAX));
+            for (ShardId other : others.get()) {
+                channel.send(other, sink -> {
+                    sink.putByte(GIVEN);
+                    NO_REQUEST.encode(sink);
+                    some.forEach(each -> each.encode(sink));
+                });
+            }
+        }
+    }
+
+    private void take(GivenUse given) {
+        uses.advance(shard.env().monotonicNanos());
+        if (!given.isFrequency()) uses.restore(given.key(), given.idleSeconds());
+        eviction.accept(given);
     }
 
     private void ask(Request request, List<Integer> keys) {
@@ -117,7 +154,7 @@ public final class IdleTimes implements PeerService {
         lookAround(now);
         long secondsMax = awayNanos.isEmpty() ? Long.MAX_VALUE : (now - Collections.max(awayNanos.values())) / SECOND;
         Map<Integer, Long> seconds = request.state(FOUND, Found::new).seconds;
-        for (int key : keys) seconds.put(key, Math.min(secondsMax, uses.idleSeconds(key)));
+        for (int key : keys) seconds.put(key, uses.idleSeconds(key, secondsMax));
         List<ShardId> asked = others.get().stream()
                 .filter(other -> !awayNanos.containsKey(other))
                 .toList();
@@ -162,10 +199,11 @@ public final class IdleTimes implements PeerService {
         int kind = message.getByte();
         RequestId id = RequestId.decode(message);
         if (kind == ANSWER) calls.answered(from, id, message);
+        while (kind == GIVEN && message.remaining() > 0) take(GivenUse.decode(message));
         if (kind != QUESTION) return;
         uses.advance(shard.env().monotonicNanos());
         List<Long> seconds = new ArrayList<>();
-        while (message.remaining() > 0) seconds.add(uses.idleSeconds(message.getInt()));
+        while (message.remaining() > 0) seconds.add(uses.idleSeconds(message.getInt(), Long.MAX_VALUE));
         channel.send(from, sink -> {
             sink.putByte(ANSWER);
             id.encode(sink);

@@ -16,6 +16,11 @@ final class LastUses {
     /// `| units since the start u32 | key u32 |`; 0 marks a free slot.
     private long[] slots = new long[2 * SET_SLOTS];
 
+    /// For each slot, the seconds for which a restored key had been idle at the slot's time; empty until there is such
+    /// a
+    /// key. The time itself cannot be set back, because it also speaks for the keys that the set has forgotten.
+    private int[] earlierSeconds = {};
+
     /// Uses that the table lacks. They are entered together, so that the processor's cache misses overlap.
     private final int[] recent = new int[256];
 
@@ -40,10 +45,23 @@ final class LastUses {
         if (recentCount == recent.length) enterRecent();
     }
 
-    /// The seconds for which a key is known to be unused.
-    long idleSeconds(int key) {
+    /// Replaces the uses of a key by one that was some seconds ago.
+    void restore(int key, int idleSeconds) {
+        use(key);
         enterRecent();
-        return (now - (slots[slotOf(key)] >>> Integer.SIZE)) / UNITS_OF_SECOND;
+        if (earlierSeconds.length == 0) earlierSeconds = new int[slots.length];
+        earlierSeconds[slotOf(key)] = idleSeconds;
+    }
+
+    /// The seconds for which a key is known to be unused.
+    ///
+    /// @param secondsMax the time since any key may have been used elsewhere
+    long idleSeconds(int key, long secondsMax) {
+        enterRecent();
+        int slot = slotOf(key);
+        long seconds = (now - (slots[slot] >>> Integer.SIZE)) / UNITS_OF_SECOND;
+        if (seconds >= secondsMax) return secondsMax;
+        return earlierSeconds.length > 0 && (int) slots[slot] == key ? seconds + earlierSeconds[slot] : seconds;
     }
 
     private void enterRecent() {
@@ -55,6 +73,7 @@ final class LastUses {
                 slot = slotOf(key);
             }
             slots[slot] = now << Integer.SIZE | Integer.toUnsignedLong(key);
+            if (earlierSeconds.length > 0) earlierSeconds[slot] = 0;
         }
         recentCount = 0;
     }
@@ -73,7 +92,14 @@ final class LastUses {
     /// Divides each set in two, which loses no use.
     private void grow() {
         long[] former = slots;
+        int[] formerSeconds = earlierSeconds;
         slots = new long[2 * former.length];
-        for (long use : former) if (use != 0) slots[slotOf((int) use)] = use;
+        earlierSeconds = new int[2 * formerSeconds.length];
+        for (int i = 0; i < former.length; i++) {
+            if (former[i] == 0) continue;
+            int slot = slotOf((int) former[i]);
+            slots[slot] = former[i];
+            if (formerSeconds.length > 0) earlierSeconds[slot] = formerSeconds[i];
+        }
     }
 }

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.harness.Draws;
+import io.quorate.sim.workload.Replies;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Stories of tables with `max-bytes` whose keys or requests are skewed, and of idle times.
@@ -151,5 +155,64 @@ class CapacityStoryTest {
         assertThat(client.ask("EVAL SLOW\nGET~c\nOBJECT~IDLETIME~a 0")).isEqualTo(":3");
         assertThat(client.ask("MULTI", "OBJECT IDLETIME a", "MGET a c", "OBJECT IDLETIME a", "EXEC"))
                 .matches("\\[:3, .*, :0]");
+    }
+
+    /// Sends a pipeline in which `%` stands for the dump of a string, and returns its last reply.
+    private String askWithDump(StoryClient each, String... lines) {
+        client.ask(set("dumped"));
+        String dump = Replies.toString(client.call(List.of("DUMP", "dumped")));
+        List<String> replies = new ArrayList<>();
+        for (String line : lines) {
+            List<String> words = Stream.of(line.split(" ", -1))
+                    .map(word -> word.equals("%") ? dump : word)
+                    .toList();
+            each.connection.send(words, reply -> replies.add(Replies.toString(reply)));
+        }
+        story.await(() -> replies.size() == lines.length);
+        return replies.getLast();
+    }
+
+    @Test
+    void restoreSetsTheIdleTimeForAllShards() {
+        story.awaitRest();
+        String restore = "RESTORE a 0 % REPLACE IDLETIME 5000";
+        for (StoryClient each : clients) {
+            for (StoryClient other : clients) other.ask("MSET a 1 b 1 c 1");
+            assertThat(askWithDump(each, restore, "OBJECT IDLETIME a")).isEqualTo(":5000");
+            assertThat(askWithDump(each, "RESTORE b 0 % IDLETIME 9")).contains("BUSYKEY");
+            story.pass(2);
+            assertThat(client.ask("MULTI", "OBJECT IDLETIME a", "OBJECT IDLETIME b", "EXEC"))
+                    .isEqualTo("[:5002, :2]");
+            each.ask("MGET a b c");
+            assertThat(client.ask("OBJECT IDLETIME a")).isEqualTo(":0");
+
+            assertThat(askWithDump(each, "MULTI", "INCR b", "INCR c", restore, "OBJECT IDLETIME a", "EXEC"))
+                    .endsWith("+OK, :5000]");
+            assertThat(client.ask("OBJECT IDLETIME a")).isEqualTo(":5000");
+            assertThat(askWithDump(each, "MULTI", restore, "STRLEN a", "OBJECT IDLETIME a", "EXEC"))
+                    .endsWith(":0]");
+            askWithDump(each, "MULTI", restore, "STRLEN a", "EXEC");
+            assertThat(client.ask("OBJECT IDLETIME a")).isEqualTo(":0");
+        }
+        askWithDump(client, restore);
+        fill("many", 500, ""); // the shards' tables of uses grow
+        assertThat(client.ask("OBJECT IDLETIME a")).matches(":500\\d");
+        assertThat(client.ask("OBJECT IDLETIME many7")).matches(":\\d");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lru, IDLETIME 0, IDLETIME 5000", "lfu, FREQ 100, FREQ 0"})
+    void evictionGoesByTheUsesThatRestoreHasGiven(String policy, String warm, String cold) {
+        create("evict=" + policy);
+        for (String[] kind : new String[][] {{"t:warm", warm}, {"t:cold", cold}}) {
+            String[] lines = IntStream.range(0, 250)
+                    .mapToObj(i -> "RESTORE " + kind[0] + i + " 0 % " + kind[1])
+                    .toArray(String[]::new);
+            assertThat(askWithDump(client, lines)).isEqualTo("+OK");
+            story.pass(1);
+        }
+        fill("t:new", 200, "");
+        assertThat(count("t:warm", 250)).isGreaterThan(240);
+        assertThat(count("t:cold", 250)).isLessThan(160);
     }
 }
