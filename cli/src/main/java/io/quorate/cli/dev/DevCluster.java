@@ -1,16 +1,17 @@
 package io.quorate.cli.dev;
 
 import io.quorate.cli.cluster.NodeProcess;
+import io.quorate.cli.status.Access;
 import io.quorate.cli.status.AdminPort;
+import io.quorate.cli.status.ClientPort;
 import io.quorate.cli.status.ClusterReport;
 import io.quorate.cli.status.TextTable;
 import io.quorate.cli.terminal.CommandName;
-import io.quorate.core.partition.HashSlot;
+import io.quorate.core.control.Metadata;
 import io.quorate.core.table.TableOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.ConnectException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /// The nodes of a cluster, as child processes of this one.
@@ -86,12 +88,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
             return waiting.isEmpty() ? whyNotLed() : waiting;
         });
         moveApart();
-        if (faults != null)
-            lab = new Lab(
-                    this,
-                    faults,
-                    plan.places(),
-                    tls.flatMap(its -> DevTls.context(its.folder().path().toString())));
+        if (faults != null) lab = new Lab(this, faults, plan.places(), clientTls());
         synchronized (this) {
             isReady = true;
         }
@@ -419,28 +416,26 @@ final class DevCluster implements Control.Requests, AutoCloseable {
 
     /// The nodes with replicas of a key, from the newest metadata that any node has.
     private String where(String key) throws DevException {
-        int slot = HashSlot.of(key.getBytes(StandardCharsets.UTF_8));
-        ClusterReport newest = null;
+        var access = new Access("", "", clientTls());
+        Metadata newest = null;
         for (Place place : places.values()) {
             NodeProcess process = process(place.name());
             if (process == null || !process.isAlive() || process.isPaused()) continue;
             try {
-                ClusterReport said = ClusterReport.ask(admin(place));
+                Metadata said = new ClientPort("127.0.0.1", place.port(), access)
+                        .layout()
+                        .metadata();
                 if (newest == null || said.index() > newest.index()) newest = said;
             } catch (IOException silent) {
                 // Another node can answer.
             }
         }
         if (newest == null) throw new DevException("no node answers");
-        ClusterReport.Partition partition = newest.partitionOf(slot).orElseThrow();
-        String leader = partition.leader().orElse("nobody");
-        List<String> followers = partition.replicas().stream()
-                .filter(replica -> !replica.equals(leader))
-                .sorted()
-                .toList();
-        String follow = followers.isEmpty() ? "" : "; " + String.join(", ", followers) + " follow";
-        return key + " lies in slot " + slot + ", which " + leader + " leads"
-                + (followers.size() == 1 ? follow + "s" : follow);
+        return KeyHome.describe(newest, key);
+    }
+
+    private Optional<SSLContext> clientTls() {
+        return tls.flatMap(its -> DevTls.context(its.folder().path().toString()));
     }
 
     private String state(Place place) {

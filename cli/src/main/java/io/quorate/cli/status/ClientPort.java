@@ -1,6 +1,7 @@
 package io.quorate.cli.status;
 
 import io.quorate.server.client.RespClient;
+import io.quorate.server.cluster.ClusterLayout;
 import io.quorate.server.tls.TlsFailure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -74,6 +75,13 @@ public record ClientPort(String host, int port, Access access) implements Cluste
     @Override
     public String report() throws IOException {
         return ask("NODE", "REPORT");
+    }
+
+    /// The members, tables and replicas that the node knows.
+    ///
+    /// @throws io.quorate.core.wire.MalformedException if the node is of a version whose reply is unknown here
+    public ClusterLayout layout() throws IOException {
+        return ClusterLayout.decode(String.valueOf(reply("NODE", "LAYOUT")).getBytes(StandardCharsets.ISO_8859_1));
     }
 
     /// Removes the code `ERR` from the front, which is for programs.

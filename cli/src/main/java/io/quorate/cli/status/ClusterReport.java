@@ -173,14 +173,6 @@ public record ClusterReport(
         return said.hasPath(path) ? Optional.of(said.getString(path)) : Optional.empty();
     }
 
-    /// The partition that contains a hash slot.
-    public Optional<Partition> partitionOf(int slot) {
-        return partitions.stream()
-                .filter(partition ->
-                        partition.firstSlot() <= slot && slot < partition.firstSlot() + partition.slotCount())
-                .findFirst();
-    }
-
     /// Number of partitions whose assigned leader is this node.
     public long ledBy(String name) {
         return partitions.stream()

@@ -41,6 +41,13 @@ class DevTest {
                     .contains("quorate_cluster_suspected{node=\"n2\",state=\"member\",zone=\"z2\"} 0.0");
             assertThat(admin.get("/metrics").body())
                     .contains("quorate_transactions_in_doubt 0.0", "quorate_transactions_total{outcome=\"written\"}");
+            try (var client = client(nodes.getFirst())) {
+                client.call("GATHER", "ADD", "default", "job:");
+                client.call("TABLE", "CREATE", "lone", "n=1");
+            }
+            assertThat(said(0, "where", "job:1"))
+                    .containsPattern("lies in the common partition .* n. leads; n., n. follow");
+            assertThat(said(0, "where", "lone:1").strip()).matches("lone:1 lies in slot \\d+, which n. leads");
             assertThat(said(1, "partition", "n1")).contains("quorate dev --chaos");
             assertThat(said(0, "kill", "n1")).contains("n1 killed");
             assertThat(process(nodes.getFirst())).isEmpty();
@@ -94,6 +101,7 @@ class DevTest {
                     .redirectErrorStream(true)
                     .start();
             assertThat(client.getInputStream()).hasContent("OK\n");
+            assertThat(said(0, "where", "k1")).contains("k1 lies in slot 12706, which n1 leads");
             dev.terminate();
             assertThat(dev.awaitEnd()).as(dev::output).isZero();
         }

@@ -7,7 +7,7 @@ import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The reply to `NODE LAYOUT`, from which `quorate plan` computes placements.
+/// The reply to `NODE LAYOUT`, from which `quorate plan` and `quorate dev where` compute placements.
 ///
 /// @param metadata without users and libraries, once it is encoded
 /// @param voters of `system`

@@ -8,7 +8,6 @@ import io.quorate.core.wire.MalformedException;
 import io.quorate.server.cluster.ClusterLayout;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +40,7 @@ final class Running {
 
     private static ClusterLayout layout(ClientPort node) throws IOException {
         try {
-            return ClusterLayout.decode(
-                    String.valueOf(node.reply("NODE", "LAYOUT")).getBytes(StandardCharsets.ISO_8859_1));
+            return node.layout();
         } catch (ConnectException nobody) {
             throw AskedNode.unreachable(node.toString(), nobody);
         } catch (IOException | MalformedException failure) {

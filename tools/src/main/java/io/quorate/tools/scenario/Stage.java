@@ -5,8 +5,8 @@ import io.quorate.core.control.Change;
 import io.quorate.core.control.Founding;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Newcomer;
+import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
-import io.quorate.core.control.Placement;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.User;
@@ -17,7 +17,9 @@ import io.quorate.core.route.RouteConfig;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.slots.TableMap;
 import io.quorate.core.table.Preset;
+import io.quorate.core.table.Table;
 import io.quorate.core.table.TableName;
 import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
@@ -111,12 +113,10 @@ public final class Stage {
     /// The partition of a key of `t`, which has leaders.
     PartitionState partitionOf(String key) {
         Metadata now = metadata();
-        Placement placement = now.placements()
-                .of(now.tables().find("t").orElseThrow().table().placement())
-                .orElseThrow();
-        return placement
-                .partitions()
-                .get(placement.spans().numberOf(HashSlot.of(key.getBytes(StandardCharsets.UTF_8))));
+        Table table = now.tables().find("t").orElseThrow().table();
+        byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
+        int partition = new TableMap(() -> now).partitionOf(table, bytes, HashSlot.of(bytes));
+        return now.placements().find(PartitionId.of(partition)).orElseThrow();
     }
 
     public int leaderOf(String key) {
