@@ -10,6 +10,7 @@ import io.quorate.core.control.Spans;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.table.Division;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableSetting;
 import io.quorate.tools.report.Figure;
@@ -131,7 +132,7 @@ record Cluster(Metadata metadata, Map<PartitionId, Double> bytes, List<NodeId> v
                 bytes.values().stream().mapToDouble(Double::doubleValue).sum());
         long partitionCount =
                 owners().stream().mapToLong(table -> ids(table).size()).sum();
-        return new Report()
+        Report report = new Report()
                 .put("nodes", setting.memberCount())
                 .put("zones", setting.zoneCount())
                 .put("regions", setting.regions().size())
@@ -140,5 +141,14 @@ record Cluster(Metadata metadata, Map<PartitionId, Double> bytes, List<NodeId> v
                 .say("Nodes: " + Figure.count(setting.memberCount()) + "; zones: " + setting.zoneCount() + "; regions: "
                         + setting.regions().size() + "; partitions: " + Figure.count(partitionCount)
                         + "; one copy of the data: " + data + ".");
+        List<String> whole = tables().stream()
+                .filter(table -> table.placement().division() == Division.HASH
+                        && ids(table).size() == 1)
+                .map(Table::name)
+                .toList();
+        return whole.isEmpty()
+                ? report
+                : report.say("These tables are whole, in one partition: " + String.join(", ", whole)
+                        + ". Load, more data or more nodes may split them, which the figures leave out.");
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.tools.plan;
 
 import io.quorate.cli.AskedNode;
 import io.quorate.cli.status.ClusterReport;
+import io.quorate.core.partition.HashSlot;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.Regions;
 import io.quorate.core.table.Table;
@@ -29,7 +30,8 @@ final class ClusterOptions {
     private static final List<String> OF_RUNNING = List.of("--port", "--host");
     private static final List<String> OF_LOGIN =
             List.of("--user", "--password", "--password-file", "--tls", "--cacert", "--cert", "--key");
-    private static final List<String> OF_DESCRIBED = List.of("--nodes", "--zones", "--regions", "--table");
+    private static final List<String> OF_DESCRIBED =
+            List.of("--nodes", "--zones", "--regions", "--table", "--initial-partitions");
 
     @CommandLine.Spec(CommandLine.Spec.Target.MIXEE)
     private CommandLine.Model.CommandSpec spec;
@@ -68,6 +70,14 @@ final class ClusterOptions {
             paramLabel = "'NAME OPTIONS'",
             description = "A table as for TABLE CREATE; may be repeated.")
     private List<String> tables = new ArrayList<>();
+
+    @Option(
+            names = "--initial-partitions",
+            order = -5,
+            paramLabel = "N",
+            description =
+                    "Partitions with which tables by hash begin: 64 with --partition hash, and in an upgraded cluster (default: 0, they begin whole).")
+    private String initial = "0";
 
     @CommandLine.Mixin
     private AskedNode node;
@@ -122,7 +132,14 @@ final class ClusterOptions {
         OF_LOGIN.stream().filter(this::isGiven).findFirst().ifPresent(option -> {
             throw new IllegalArgumentException(option + " is for a running cluster (name one with --port)");
         });
-        return new Described(regionNames(), zoneNames(), tables(words), bytes());
+        return new Described(regionNames(), zoneNames(), tables(words), bytes(), initialCount());
+    }
+
+    private int initialCount() {
+        int count = Units.count("--initial-partitions", initial, 0, HashSlot.COUNT);
+        if (Integer.bitCount(count) > 1)
+            throw new IllegalArgumentException("--initial-partitions: " + count + " (must be a power of two, or 0)");
+        return count;
     }
 
     int nodeCount(int max) {

@@ -27,6 +27,7 @@ import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.Spread;
+import io.quorate.core.table.Spreading;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableName;
 import io.quorate.core.table.TableSetting;
@@ -47,7 +48,8 @@ import java.util.stream.IntStream;
 /// @param regions names; the empty one for none
 /// @param zones names of the zones of each region
 /// @param bytes the size of one copy of all tables
-record Described(List<String> regions, List<String> zones, List<Table> tables, double bytes) {
+/// @param initialCount the setting `initial-partitions`; 0 if tables by hash begin whole
+record Described(List<String> regions, List<String> zones, List<Table> tables, double bytes, int initialCount) {
     /// The default size of a partition grows once there are more for each node.
     private static final int PARTITIONS_PER_NODE = 32;
 
@@ -172,11 +174,22 @@ record Described(List<String> regions, List<String> zones, List<Table> tables, d
                 .mapToLong(other -> other.spread().splitBytes())
                 .filter(size -> size > 0)
                 .min();
-        int count = Placement.bornCount(of, Partitioning.DEFAULT);
+        int count = Placement.bornCount(of, new Partitioning(Math.max(1, initialCount)));
+        if (initialCount == 0 && !of.isRanged() && named.isEmpty()) return spreadCount(total, of.n(), nodeCount);
         for (; 2 * count <= HashSlot.COUNT; count *= 2) {
             int times = of.isRanged() ? 1 : Math.max(1, count / (PARTITIONS_PER_NODE * nodeCount));
             boolean isForNodes = !of.isRanged() && count < nodeCount && total / count >= 1 << 20;
             if (total / count <= (double) named.orElse(Spread.USUAL_SPLIT_BYTES * times) && !isForNodes) break;
+        }
+        return count;
+    }
+
+    /// The same for a placement that has begun whole, and has large keys: see [Placement#whyTooLarge].
+    private static int spreadCount(double total, int replicaCount, int nodeCount) {
+        int count = 1;
+        for (; 2 * count <= HashSlot.COUNT; count *= 2) {
+            boolean isForNodes = nodeCount > replicaCount && count < nodeCount;
+            if (total / count <= (isForNodes ? Spreading.SHARED_WEIGHT : Spreading.LARGE_WEIGHT)) break;
         }
         return count;
     }

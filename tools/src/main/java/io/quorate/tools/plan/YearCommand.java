@@ -174,7 +174,7 @@ final class YearCommand extends ReportCommand {
 
     private Cluster oneOf(int clusterCount) {
         Described all = options.described(words);
-        return new Described(all.regions(), all.zones(), all.tables(), all.bytes() / clusterCount)
+        return new Described(all.regions(), all.zones(), all.tables(), all.bytes() / clusterCount, all.initialCount())
                 .on(Math.ceilDiv(options.nodeCount(MACHINES_MAX), clusterCount));
     }
 

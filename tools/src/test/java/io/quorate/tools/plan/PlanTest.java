@@ -32,7 +32,7 @@ class PlanTest {
         List<ScaleTrial.Step> steps = new ArrayList<>();
         new ScaleTrial(10, 64, () -> 0).run(steps::add);
 
-        Config grown = Run.json("plan grow --nodes 10 --to 11 --zones 3 --data 1gib");
+        Config grown = Run.json("plan grow --nodes 10 --to 11 --zones 3 --data 1gib --initial-partitions 64");
 
         assertThat(grown.getInt("new-copies")).isEqualTo(steps.get(1).copyCount());
         assertThat(share(grown, 0)).isCloseTo(grown.getInt("new-copies") / 192.0, within(1e-9));
@@ -62,6 +62,25 @@ class PlanTest {
                 .getFirst();
         assertThat(List.of(table.getBoolean("stops"), table.getBoolean("loses-data")))
                 .containsExactly(stops, losesData);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--data 700mib, 1",
+        "--data 800mib, 2",
+        "--data 100gib, 256",
+        "--data 100mib --nodes 6, 1",
+        "--data 700mib --nodes 6, 8",
+        "--data 700mib --nodes 6 n=6, 1",
+        "--data 700mib split-bytes=200mib, 4",
+        "--data 700mib AS available, 64",
+        "--data 700mib --initial-partitions 64, 64",
+        "--data 700mib --initial-partitions 2, 16"
+    })
+    void aDescribedClusterHasThePartitionsOfItsSplits(String words, int count) {
+        assertThat(Run.json("plan lose n1 " + words).getInt("partitions")).isEqualTo(count);
+        assertThat(Run.of("plan lose n1 " + words).out().contains("tables are whole"))
+                .isEqualTo(count == 1);
     }
 
     @Test

@@ -89,7 +89,7 @@ class YearTest {
         List<Hazard.Fault> faults = List.of(
                 new Hazard.Fault(5, 30, 1, 2, false), new Hazard.Fault(15, 10, 2, 3, false),
                 new Hazard.Fault(100, 30, 2, 3, false), new Hazard.Fault(110, 40, 0, 1, false));
-        Cluster cluster = new Described(List.of(""), List.of("z"), List.of(Preset.STRONG.table("t")), 0).on(3);
+        Cluster cluster = new Described(List.of(""), List.of("z"), List.of(Preset.STRONG.table("t")), 0, 64).on(3);
         var speeds = new Year.Speeds(Timings.measure(1), 600, 1);
         Year.Outcome modelled = Year.of(new Layout(cluster, cluster.tables().getFirst()), speeds, faults);
 
