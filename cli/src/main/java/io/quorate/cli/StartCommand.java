@@ -66,10 +66,10 @@ final class StartCommand implements Callable<Integer> {
 
     @Option(
             names = "--partition",
-            paramLabel = "hash|one",
+            paramLabel = "auto|hash|one",
             description =
                     "When the nodes form a cluster: hash begins with 64 partitions, and one keeps a single partition"
-                            + " for ever (default: one partition, which splits when that pays).")
+                            + " for ever (default: auto, one partition that splits when that pays).")
     private @Nullable String partition;
 
     @Option(

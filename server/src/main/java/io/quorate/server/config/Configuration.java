@@ -77,7 +77,7 @@ public final class Configuration {
 
     /// The value as `CONFIG GET` prints it.
     public <T> String print(Key<T> key) {
-        return key.kind().print(get(key));
+        return key.hasAuto() && !has(key) ? Kind.ChoiceOrAuto.AUTO : key.kind().print(get(key));
     }
 
     /// A copy with one value changed. The file of a secret is read now.
@@ -188,14 +188,17 @@ public final class Configuration {
     }
 
     private <T> String written(Key<T> key) {
-        return key.kind().print(given(key));
+        return key.hasAuto() ? print(key) : key.kind().print(given(key));
     }
 
     /// A copy with one value changed, read from text.
     ///
     /// @throws ConfigurationException if the value is invalid
     public <T> Configuration with(Key<T> key, String text) {
-        return with(key, key.parse(text));
+        if (!key.hasAuto() || !text.strip().equalsIgnoreCase(Kind.ChoiceOrAuto.AUTO)) return with(key, key.parse(text));
+        var values = new IdentityHashMap<>(changed);
+        values.remove(key);
+        return new Configuration(values, fromFiles, userLines, file);
     }
 
     /// Checks that the values fit each other, and returns this configuration.
@@ -226,7 +229,8 @@ public final class Configuration {
                     "initial-partitions: " + get(Keys.INITIAL_PARTITIONS) + " (must be a power of two)");
         }
         if (get(Keys.PARTITION) == Division.RANGE) {
-            throw new ConfigurationException("partition: range (must be hash or one; TABLE CREATE makes range tables)");
+            throw new ConfigurationException(
+                    "partition: range (must be auto, hash or one; TABLE CREATE makes range tables)");
         }
         Ports.check(this);
         if (get(Keys.REQUEST_BYTES_MAX) < get(Keys.PROTO_MAX_BULK_LEN)) {

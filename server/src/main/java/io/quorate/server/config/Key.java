@@ -17,7 +17,17 @@ public record Key<T>(String name, Kind<T> kind, T byDefault, boolean isLive, boo
             return kind.parse(text);
         } catch (IllegalArgumentException wrong) {
             throw new ConfigurationException(name + ": " + (isSecret ? "(not shown)" : text) + " (" + wrong.getMessage()
-                    + "; " + kind.show(byDefault) + " by default)");
+                    + "; " + shownDefault() + " by default)");
         }
+    }
+
+    /// True if the key is `auto` while it is not set, which differs from being set to [#byDefault].
+    boolean hasAuto() {
+        return kind instanceof Kind.ChoiceOrAuto;
+    }
+
+    /// The default as the manual prints it.
+    String shownDefault() {
+        return hasAuto() ? Kind.ChoiceOrAuto.AUTO : kind.show(byDefault);
     }
 }

@@ -67,10 +67,12 @@ public final class Keys {
         Number of nodes that form the cluster, if `join` is [one name for all of them](../operate/operations.md#one-name-for-all-nodes). \
         0: `join` lists each node, or this node only joins.\
         """);
-    public static final Key<Division> PARTITION = fixed("partition", new Choice<>(Division.class), Division.HASH, """
-        Where the keys of the table `default` lie in a cluster that this node forms. Unless it is set, they begin in one \
+    public static final Key<Division> PARTITION =
+            fixed("partition", new Kind.ChoiceOrAuto<>(List.of(Division.HASH, Division.ONE)), Division.HASH, """
+        Where the keys of the table `default` lie in a cluster that this node forms. `auto`: they begin in one \
         partition, which [splits when that pays](../guides/partitions.md). `hash`: in 64 partitions from the start. \
-        `one`: in one partition for ever. `range` is for other tables only. The same on all nodes of `join`.\
+        With either, `initial-partitions` sets another number. `one`: in one partition for ever. The same on all \
+        nodes of `join`. `TABLE EXPLAIN default` shows the layout of a cluster that exists.\
         """);
     public static final Key<Long> SHARDS = fixed("shards", new Count(0, ShardId.COUNT_MAX), 0L, """
         Least number of [shards](../operate/cores.md), each with a thread of its own. 0: as many as the node's cluster has; \

@@ -227,6 +227,29 @@ sealed interface Kind<T> {
         }
     }
 
+    /// One of some constants, or [#AUTO], which leaves the key unset.
+    record ChoiceOrAuto<E extends Enum<E>>(List<E> values) implements Kind<E> {
+        static final String AUTO = "auto";
+
+        @Override
+        public E parse(String text) {
+            return values.stream()
+                    .filter(each -> print(each).equalsIgnoreCase(text.strip()))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("must be " + describe()));
+        }
+
+        @Override
+        public String print(E value) {
+            return value.name().toLowerCase(Locale.ROOT);
+        }
+
+        @Override
+        public String describe() {
+            return AUTO + " or " + values.stream().map(this::print).collect(Collectors.joining(" or "));
+        }
+    }
+
     /// Text that is kept and printed as it was given.
     sealed interface Verbatim extends Kind<String> {
         @Override

@@ -41,7 +41,7 @@ public final class Manual {
                 "| `%s` | %s | %s | %s%s |\n",
                 key.name(),
                 key.kind().describe(),
-                MemoryPlan.sets(key) ? "by memory" : key.kind().show(key.byDefault()),
+                MemoryPlan.sets(key) ? "by memory" : key.shownDefault(),
                 key.isLive() ? "*live* " : "",
                 key.about());
     }
@@ -62,7 +62,7 @@ public final class Manual {
             text.append("# ").append(line).append('\n');
         String unless = MemoryPlan.sets(key) ? "; if not set, a share of the memory" : "";
         text.append("# (").append(key.kind().describe()).append(unless).append(")\n");
-        String value = key.kind().print(key.byDefault());
+        String value = Configuration.defaults().print(key);
         boolean isPlain = value.matches("[A-Za-z0-9]+");
         text.append("#").append(key.name()).append(" = ").append(isPlain ? value : '"' + value + '"');
         return text.append('\n').toString();

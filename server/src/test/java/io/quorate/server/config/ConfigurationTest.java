@@ -43,6 +43,7 @@ class ConfigurationTest {
                 "port=70000 | port: 70000 (must be a number from -1 to 65535; 6379 by default)",
                 "port=x | port: x (must be a number from -1 to 65535; 6379 by default)",
                 "durability=maybe | durability: maybe (must be fsync or buffered; fsync by default)",
+                "partition=range | partition: range (must be auto or hash or one; auto by default)",
                 "proto-max-bulk-len=1 | proto-max-bulk-len: 1 (must be bytes from 1 MiB to 512 MiB; 64 MiB by default)",
                 "timeout=5 weeks | timeout: 5 weeks (must be a time from 0 s to 31536000 s; 0 s by default)",
                 "prot=1 | prot: unknown key (the nearest key is port; see docs/reference/configuration.md)",
@@ -59,6 +60,17 @@ class ConfigurationTest {
         assertThatThrownBy(() -> set(assignment))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessage(message);
+    }
+
+    @Test
+    void thePrintedDefaultOfPartitionDoesWhatNoSettingDoes() {
+        Configuration spread = Sources.set(Configuration.defaults(), "partition=hash");
+        assertThat(spread.has(Keys.PARTITION)).isTrue();
+        assertThat(spread.print(Keys.PARTITION)).isEqualTo("hash");
+
+        assertThat(Configuration.defaults().print(Keys.PARTITION)).isEqualTo("auto");
+        assertThat(Sources.set(spread, "partition=auto").has(Keys.PARTITION)).isFalse();
+        assertThat(Manual.file()).contains("#partition = auto\n");
     }
 
     @Test
