@@ -125,6 +125,7 @@ class S3BackupTest {
             fill(client, TABLES);
             client.call("TABLE", "SPLIT", "ranged", "ranged:h1");
             client.call("TABLE", "SPLIT", "ranged", "ranged:k2");
+            client.call("GATHER", "ADD", "default", "k1", "h1");
             cluster.stop(2);
 
             assertThat(client.ask("BACKUP", at("cluster"))).isEqualTo("OK");
@@ -145,6 +146,7 @@ class S3BackupTest {
             // No replica has had to be sent: each node has fetched its own.
             cluster.stop(3);
             check(client, TABLES);
+            assertThat(ask(client, "GATHER", "LIST")).asString().contains("k1", "h1", "gathered");
             assertThat(ask(client, "TABLE", "PARTITIONS", "ranged"))
                     .asInstanceOf(InstanceOfAssertFactories.LIST)
                     .hasSize(3);

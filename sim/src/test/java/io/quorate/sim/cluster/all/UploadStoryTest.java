@@ -12,6 +12,7 @@ import io.quorate.core.control.Founding;
 import io.quorate.core.control.Seed;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.metadata.NodeConfig;
+import io.quorate.core.partition.HashSlot;
 import io.quorate.core.quorum.CellRow;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.slots.TableMap;
@@ -219,6 +220,31 @@ class UploadStoryTest {
                     },
                     before);
         }
+    }
+
+    /// The prefixes gather some of the keys of `default`, from several partitions.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void gatheredKeysComeBack(boolean isUnderWay) {
+        Story story = story(1);
+        if (isUnderWay) {
+            StoryClient.atEachShard(story).getFirst().send("GATHER ADD default k1 k6");
+            story.await(() -> story.spans().gathered().reachedSlot() > HashSlot.COUNT / 4);
+        } else {
+            story.ask("GATHER ADD default k1 k6");
+            for (int i = 0; i < KEYS; i++) write(story);
+        }
+        begin(story, new Gaps(false));
+        story.await(() -> !outcomes.isEmpty());
+
+        Inventory inventory = inventory();
+        var map = new TableMap(inventory.cluster()::orElseThrow);
+        assertThat(IntStream.range(0, KEYS).mapToObj(i -> key(i).getBytes(StandardCharsets.UTF_8)))
+                .anyMatch(key -> map.isCommon(map.partitionOf(key)));
+        var single = new Rows();
+        assertThat(single.from(inventory).toSingleNode().keyCount()).isEqualTo(KEYS);
+        requireOneMoment(key -> single.valueOf(0, key), written);
+        requireSpread(story, inventory, written);
     }
 
     @Test
