@@ -145,7 +145,7 @@ public final class ClusterLoads implements Distribution {
     }
 
     private List<String> ownAlarms() {
-        return MoveAlarms.of(node, moves);
+        return MoveAlarms.of(node, moves, shard.storage().rules());
     }
 
     private LoadReport report(String table) {

@@ -2,6 +2,7 @@ package io.quorate.core.runtime;
 
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.node.Node;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.move.Moves;
 import io.quorate.core.table.LoadReport;
 import io.quorate.core.table.Spreading;
@@ -18,7 +19,7 @@ final class MoveAlarms {
 
     private MoveAlarms() {}
 
-    static List<String> of(Node node, Moves moves) {
+    static List<String> of(Node node, Moves moves, Rules rules) {
         List<String> alarms = new ArrayList<>();
         node.replicas().forEachReplica((hosted, partition) -> {
             if (hosted.replica().snapshotAttempt() > RESTARTS) alarms.add(ofSnapshot(node, partition));
@@ -31,7 +32,7 @@ final class MoveAlarms {
         }
         for (LoadReport.Led led : moves.loads()) {
             PartitionId id = PartitionId.of(led.partition());
-            if (led.bytes() + Spreading.KEY_WEIGHT * led.keyCount() <= COMMON_BYTES_MAX
+            if (led.bytes() + Spreading.KEY_WEIGHT * led.keyCount() <= rules.size(COMMON_BYTES_MAX)
                     || !node.metadata().placements().isCommon(id)) continue;
             alarms.add(
                     "the gathered keys in partition " + id

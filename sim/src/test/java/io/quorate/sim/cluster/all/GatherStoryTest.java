@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -104,6 +105,30 @@ class GatherStoryTest {
         story.ask("DEL salted:set");
         gather(story, "REMOVE default" + prefixes);
         assertThat(texts(story.ask("SMEMBERS salted:set"))).isEmpty();
+    }
+
+    /// The bound of 2 GiB is 64 KiB here: the weight of some 300 small keys.
+    @Test
+    void everyNodeRaisesAnAlarmWhileTheCommonPartitionIsTooLarge() {
+        Story story = story(Rules.ALL, 2);
+        LongSupplier alarmed = () -> story.run
+                .fleet()
+                .processes()
+                .filter(its -> its.node().health().alarms().toString().contains("GATHER REMOVE"))
+                .count();
+        gather(story, "ADD default a");
+        write(story, IntStream.range(0, 2_000).mapToObj(i -> "other" + i).toList());
+        story.pass(15);
+        assertThat(alarmed.getAsLong()).as("other partitions are as large").isZero();
+
+        List<String> keys = IntStream.range(0, 400).mapToObj(i -> "a:" + i).toList();
+        write(story, keys);
+        story.pass(15);
+        assertThat(alarmed.getAsLong()).isEqualTo(3);
+
+        story.ask("DEL " + String.join(" ", keys));
+        story.pass(15);
+        assertThat(alarmed.getAsLong()).isZero();
     }
 
     // ---- Reads of all keys ----
