@@ -197,7 +197,7 @@ final class BenchCommand implements Runnable {
         }
     }
 
-    /// The options that both comparisons share.
+    /// The options that all comparisons share.
     static final class Windows {
         @Option(
                 names = "--repeats",
@@ -243,6 +243,20 @@ final class BenchCommand implements Runnable {
                 description = "Folder for the servers' data, which decides which disk is measured (default: a temporary"
                         + " folder).")
         private @Nullable Path folder;
+    }
+
+    /// The option of the comparisons that start clusters.
+    static final class Baseline {
+        @Option(
+                names = "--baseline",
+                paramLabel = "SCRIPT",
+                description = "The script quorate of another build, to compare with.")
+        private @Nullable Path script;
+
+        /// The script's absolute path; a bare name stays if only the search path has it.
+        Optional<String> launcher() {
+            return Optional.ofNullable(script).map(its -> (Files.exists(its) ? its.toAbsolutePath() : its).toString());
+        }
     }
 
     /// `quorate bench single`: one node compared with Redis.
@@ -367,8 +381,8 @@ final class BenchCommand implements Runnable {
                         + " (default: default, redis, and with a baseline baseline-one).")
         private List<String> stores = List.of();
 
-        @Option(names = "--baseline", paramLabel = "SCRIPT", description = "The script quorate of another build.")
-        private @Nullable Path baseline;
+        @CommandLine.Mixin
+        private Baseline baseline;
 
         @Option(
                 names = "--redis",
@@ -402,8 +416,7 @@ final class BenchCommand implements Runnable {
             var options = new ApplicationsOptions(
                     Path.of(launcher()).toAbsolutePath().resolveSibling("bench/applications"),
                     launcher(),
-                    Optional.ofNullable(baseline)
-                            .map(script -> script.toAbsolutePath().toString()),
+                    baseline.launcher(),
                     redis,
                     only,
                     stores,
@@ -441,11 +454,8 @@ final class BenchCommand implements Runnable {
         @Option(names = "--no-peers", description = "Measure only Quorate.")
         private boolean withoutPeers;
 
-        @Option(
-                names = "--baseline",
-                paramLabel = "SCRIPT",
-                description = "The script quorate of another build, to compare with in every row with a load.")
-        private @Nullable Path baseline;
+        @CommandLine.Mixin
+        private Baseline baseline;
 
         @Option(
                 names = "--nodes",
@@ -473,7 +483,7 @@ final class BenchCommand implements Runnable {
         public Integer call() throws IOException {
             var options = new ClusterOptions(
                     launcher(),
-                    Optional.ofNullable(baseline).map(Path::toString),
+                    baseline.launcher(),
                     nodes,
                     idleTables,
                     !withoutPeers,
