@@ -50,7 +50,9 @@ public enum MessageKind {
     /// The idle times of keys.
     IDLE_TIMES(149),
     /// Invalidations for a client of another node.
-    REDIRECTIONS(150);
+    REDIRECTIONS(150),
+    /// The watches of a partition, for the successor of its leader.
+    WATCHES(151);
 
     /// The lowest code of a service.
     public static final int FIRST_CODE = 130;

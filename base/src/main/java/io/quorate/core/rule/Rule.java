@@ -490,6 +490,12 @@ public enum Rule {
     MOVE_KEEPS_COPIES(Part.MOVE, "move keys to a partition on whichever nodes the source hears"),
     /// The target answers a piece once so many of its replicas have it (M9).
     MOVE_AWAITS_COPIES(Part.MOVE, "let a move take effect once a majority of the target has its keys"),
+    /// The source of a move drops the watches of the keys that leave (M10).
+    WATCH_LEAVES_WITH_KEY(Part.MOVE, "keep a watch while its key is in another partition"),
+    /// The watches that come with a move count only if that move takes effect (M10).
+    WATCH_AWAITS_MOVE(Part.MOVE, "trust the watches of a move that was given up"),
+    /// A new leader takes over the watches of its predecessor only if its log ends where they were listed.
+    WATCH_NEEDS_SAME_LOG(Part.MOVE, "take over watches that have not seen the end of the log"),
     /// The partitions of a new table have all their replicas, even if some of these are silent.
     NEW_TABLE_HAS_ALL_COPIES(Part.MOVE, "place a new table on whichever nodes the controller hears"),
     /// A partition that lacks a copy gets it before others move theirs, also on a node with recent trouble.

@@ -164,7 +164,7 @@ final class ClientRoute implements Route {
         }
         if (pending.is(Watch.REQUIRED) && isWatchOver()) {
             isWatchLost = false;
-            finish(pending, Reply.NULL_ARRAY);
+            finish(pending, WATCH_LOST);
             return true;
         }
         if (hasMoved(pending)) {
@@ -204,7 +204,7 @@ final class ClientRoute implements Route {
             isWatchLost = false;
             if (!isWatched && router.rules().hold(Rule.WATCH_ENDS_WITH_LEADER)) {
                 router.happened(RouteEvent.WATCH_LOST);
-                finish(pending, Reply.NULL_ARRAY);
+                finish(pending, WATCH_LOST);
                 return true;
             }
         }
@@ -222,17 +222,14 @@ final class ClientRoute implements Route {
         return routed != ANY_SPAN && routed != router.spanVersion(pending.asked.partition());
     }
 
-    /// Has a request routed anew. A watch does not follow its keys: it is broken.
+    /// Has a request routed anew.
     private void giveBack(Pending pending) {
-        if (pending.is(Watch.REQUIRED)) watchedIn = null;
-        if (!pending.is(Watch.NONE)) isWatchLost = pending.is(Watch.BEGINS);
-        finish(
-                pending,
-                switch (pending.asked.watch()) {
-                    case NONE -> MOVED;
-                    case BEGINS -> Reply.OK;
-                    case REQUIRED -> Reply.NULL_ARRAY;
-                });
+        if (pending.is(Watch.REQUIRED)) {
+            forgetWatches();
+            finish(pending, WATCH_LOST);
+        } else {
+            finish(pending, MOVED);
+        }
     }
 
     private boolean isWatchOver() {
@@ -326,7 +323,7 @@ final class ClientRoute implements Route {
             boolean isTransaction = pending.is(Watch.REQUIRED) && router.rules().hold(Rule.WATCH_ENDS_WITH_LEADER);
             if (isTransaction) {
                 router.happened(RouteEvent.WATCH_LOST);
-                finish(pending, Reply.NULL_ARRAY);
+                finish(pending, WATCH_LOST);
                 isWatchOver = true;
             } else if (session.isOvertaken(pending)
                     || isWatchOver && pending.is(Watch.BEGINS)

@@ -87,6 +87,7 @@ public final class ClusterLoads implements Distribution {
                 new Moves.Surroundings(
                         storage,
                         map,
+                        this.shard.watches(),
                         node::metadata,
                         node::propose,
                         other -> node.isAlive(other) && !node.replicas().disks().isSpent(other),

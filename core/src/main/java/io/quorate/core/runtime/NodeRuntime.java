@@ -39,6 +39,7 @@ import io.quorate.core.shard.cache.Caches;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.readindex.ClusterFacts;
 import io.quorate.core.shard.replicated.ReplicatedPartition;
+import io.quorate.core.shard.replicated.WatchHandOvers;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.shard.slots.SlotRange;
 import io.quorate.core.shard.slots.TableMap;
@@ -151,6 +152,7 @@ public final class NodeRuntime {
                 .network()
                 .join(self, node.shard(), partition -> leaderOf(routing.leaders(), partition), node.replicas()::carry);
         shard.shard().transactions().joinTurns(node.replicas()::carry);
+        WatchHandOvers.join(shard.shard().storage(), shard.shard().watches(), node::metadata, node.replicas()::carry);
         shard.shard()
                 .followerReads()
                 .join(

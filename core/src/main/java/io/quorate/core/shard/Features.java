@@ -52,6 +52,7 @@ import java.util.List;
 /// has a line in the stage where it acts.
 final class Features {
     final Authorizer authorizer;
+    final Watches watches;
     final TransactionCommands transactions;
     final CausalRequests causal;
     final Receipts receipts;
@@ -92,11 +93,11 @@ final class Features {
             KeyspaceCounts counts) {
         this.shard = shard;
         authorizer = new Authorizer(this::table, shard.partitions());
-        var watches = new Watches(shard.partitions(), shard.rules());
+        watches = new Watches(shard.env(), shard.partitions(), shard.rules());
         transactions = new TransactionCommands(watches, authorizer::errorAtExec, shard.rules());
         causal = new CausalRequests(shard);
         receipts = new Receipts(shard.partitions(), new TableStates(shard.env(), shard.partitions())::of);
-        forwarding = new Forwarding(shard, leaders);
+        forwarding = new Forwarding(shard, leaders, watches);
 
         order = new Order(shard);
         replicaCounts = new ReplicaCounts(shard.partitions(), forwarding);

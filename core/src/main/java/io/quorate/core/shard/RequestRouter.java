@@ -9,6 +9,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.bulk.BulkRequests;
 import io.quorate.core.shard.bulk.SnapshotReads;
+import io.quorate.core.shard.coordinator.SpanningRequests;
 import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.multi.TransactionCommands;
@@ -42,6 +43,8 @@ record RequestRouter(
     private static final Reply ANOTHER_EPOCH =
             Reply.error("TRYAGAIN another reign has begun since this was asked: nothing was done");
     private static final Reply MOVED = Reply.error("TRYAGAIN the keys have moved to another table: nothing was done");
+
+    private static final Reply WATCH_LOST = Reply.error("TRYAGAIN the watched keys have moved: nothing was done");
 
     // ---- The partition ----
 
@@ -122,7 +125,7 @@ record RequestRouter(
 
     /// Lets a request go on if this node's replica may carry it out now; else forwards, redirects or parks it.
     Verdict chooseReplica(Request request) {
-        if (request.target().spans()) return CONTINUE; // each attempt finds its leaders
+        if (request.target().spans()) return watchIfApart(request); // each attempt finds its leaders
         Verdict verdict = routeAgain(request);
         if (!verdict.goesOn() || request.target().spans()) return verdict;
         verdict = features.blocking.forwarded().stayForwarded(request);
@@ -152,7 +155,30 @@ record RequestRouter(
                         WaitReason.COPY,
                         () -> brake.await(() -> shard.scheduler().wake(request, null)));
         }
+        if (request.isExec() && hasLostWatch(request)) {
+            if (request.connection().isNode()) return features.forwarding.sendBack(request, WATCH_LOST);
+            if (followWatches(request)) return CONTINUE;
+        }
         return isCausal ? checkSession(request) : CONTINUE;
+    }
+
+    private Verdict watchIfApart(Request request) {
+        return TransactionCommands.isWatch(request.command()) ? features.forwarding.watchApart(request) : CONTINUE;
+    }
+
+    private boolean hasLostWatch(Request exec) {
+        return exec.target().number() >= 0 && features.watches.isLost(MultiState.of(exec.connection()));
+    }
+
+    /// Makes an `EXEC` a transaction over partitions, which asks the present leaders about its watches.
+    ///
+    /// @return false if it cannot be one, and so has to answer nil
+    private boolean followWatches(Request exec) {
+        boolean mayFollow = shard.partitions().hasTransactions()
+                && !MultiState.of(exec.connection()).isWatchBroken()
+                && SpanningRequests.refusal(exec, shard.partitions()) == null;
+        if (mayFollow) widen(exec);
+        return mayFollow;
     }
 
     /// False if this node's copy may lack keys that have come by a move, or have deleted those that have left.
@@ -214,6 +240,8 @@ record RequestRouter(
             widen(request); // the keys come here instead
             return CONTINUE;
         }
+        if (request.isExec() && MultiState.of(request.connection()).keepsWatches() && followWatches(request))
+            return CONTINUE;
         return request.command().is(Command.Flag.BLOCKING)
                 ? features.blocking.forwarded().forward(request, refusal)
                 : features.forwarding.forward(request, refusal);

@@ -27,6 +27,7 @@ import io.quorate.core.shard.forwarding.SyncCounts;
 import io.quorate.core.shard.idle.IdleTimes;
 import io.quorate.core.shard.load.HotKeys;
 import io.quorate.core.shard.load.RequestSampler;
+import io.quorate.core.shard.multi.Watches;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.KeyspaceCounts;
 import io.quorate.core.shard.partition.Partition;
@@ -308,6 +309,11 @@ public final class Shard {
     /// The times since keys were last used.
     public IdleTimes idleTimes() {
         return features.idleTimes;
+    }
+
+    /// The keys that clients watch in the partitions of this shard.
+    public Watches watches() {
+        return features.watches;
     }
 
     /// The syncs of what clients have written.

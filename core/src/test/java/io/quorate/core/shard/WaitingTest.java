@@ -144,6 +144,11 @@ class WaitingTest {
                 cluster.node(1).connect().say("RPUSH list a");
                 yield waiting(cluster, node, node.connectPlain().say("BLPOP list 0"));
             }
+            case WATCHES -> {
+                var cluster = new ShardCluster(Rules.ALL).lead(1, 1);
+                ClusterNode node = cluster.node(2);
+                yield waiting(cluster, node, node.connectPlain().say("WATCH a"));
+            }
             case CLIENT -> popOfAnotherNode();
             case TURN -> {
                 Node node = withKeys();

@@ -13,6 +13,7 @@ import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.PartitionContext;
+import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Holder;
@@ -50,6 +51,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Attaches transactions over several partitions to the request path. Such a request runs like any other, on rows that
 /// its [SpanningRequest] has read under holds; only its commit differs.
@@ -138,21 +140,26 @@ public final class SpanningRequests implements Holder {
     /// Lets a request run once its keys are held.
     public Verdict hold(Request request) {
         if (request.source() == null) {
-            if (changesLock(request)) return new Verdict.Refuse(Reply.error(LOCKS));
-            for (Invocation part : MultiState.partsOf(request)) {
-                if (part.command().isAboutAllKeys()
-                        && !(Keyspace.maySpan(part.command())
-                                && shard.partitions().hasLevel(FeatureLevel.ONE_REDIS))) {
-                    return new Verdict.Refuse(Reply.error(TxnLimits.refusal(
-                            "cannot contain '" + part.command().name() + "'")));
-                }
-            }
+            Reply refusal = refusal(request, shard.partitions());
+            if (refusal != null) return new Verdict.Refuse(refusal);
             var its = new SpanningRequest(this, shard, request);
             open.put(request.connection(), its);
             request.readFrom(its);
             request.heldBy(this);
         }
         return of(request).proceed();
+    }
+
+    /// The reason why a request cannot be a transaction over partitions; null if it can.
+    public static @Nullable Reply refusal(Request request, Partitions partitions) {
+        if (changesLock(request)) return Reply.error(LOCKS);
+        for (Invocation part : MultiState.partsOf(request)) {
+            if (part.command().isAboutAllKeys()
+                    && !(Keyspace.maySpan(part.command()) && partitions.hasLevel(FeatureLevel.ONE_REDIS)))
+                return Reply.error(
+                        TxnLimits.refusal("cannot contain '" + part.command().name() + "'"));
+        }
+        return null;
     }
 
     /// True if a request changes a lock, which a transaction cannot.

@@ -4,7 +4,6 @@ import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
 
 import io.quorate.core.command.Command;
-import io.quorate.core.command.Databases;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.partition.HashSlot;
@@ -12,6 +11,7 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.bulk.BulkRequests;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.multi.TransactionCommands;
+import io.quorate.core.shard.multi.Watches;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Address;
 import io.quorate.core.shard.request.Attachments.Tag;
@@ -36,8 +36,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,9 +43,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A parameter `refusal` is the reason why this node does not carry a request out. It is the reply if no other node
 /// does, either.
-public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
+public record Forwarding(ShardContext shard, RemoteLeaders leaders, Watches watches) {
     private static final Tag<ForwardingState> STATE = new Tag<>();
-    private static final Reply NO_LEADER = Reply.error("TRYAGAIN no leader has answered yet: nothing was done");
     public static final Reply NOT_YET =
             Reply.error("TRYAGAIN nobody has carried out a request before this one: nothing was done");
     private static final Reply OTHER_SPAN =
@@ -112,9 +109,15 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
         ForwardingState state = stateOf(connection);
         if (!state.isBroken && isInSpan(address)) return false;
         Reply refusal = state.isBroken ? BEHIND_ANOTHER : OTHER_SPAN;
-        state.isBroken = true;
+        breakOff(connection);
         shard.gate().answer(connection, notDone(refusal));
         return true;
+    }
+
+    /// Takes no more requests of another node's client on a connection.
+    private void breakOff(Connection connection) {
+        stateOf(connection).isBroken = true;
+        if (MultiState.isWatching(connection)) watches.detach(connection);
     }
 
     private boolean isInSpan(Address address) {
@@ -206,7 +209,7 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
     public Verdict sendBack(Request request, Reply refusal) {
         if (!request.connection().isNode())
             return new Verdict.Refuse(isOverloaded(request) ? refusal : moved(request, refusal));
-        if (!request.isUnasked()) stateOf(request.connection()).isBroken = true;
+        if (!request.isUnasked()) breakOff(request.connection());
         return new Verdict.Answer(notDone(refusal));
     }
 
@@ -235,23 +238,19 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
 
     // ---- The way there and back ----
 
-    /// Has another node carry out a request. The connection goes on meanwhile.
+    /// Has another node carry out a request. The connection goes on meanwhile, unless watches are involved.
     public Verdict forward(Request request, Reply refusal) {
         Connection connection = request.connection();
         Route route = open(connection);
         if (route == null) return new Verdict.Refuse(refusal);
         MultiState multi = MultiState.of(connection);
+        if (TransactionCommands.isWatch(request.command()))
+            return new ForwardedWatch(this, route, request).begin(refusal);
         // Another node may have written the watched keys since this node was deposed.
-        if (request.isExec() && multi.watchesHere()) return Verdict.answer(Reply.NULL_ARRAY);
-        Route.Watch watch = request.isExec() && multi.watchesElsewhere() ? Route.Watch.REQUIRED : Route.Watch.NONE;
-        if (TransactionCommands.isWatch(request.command())) {
-            watch = Route.Watch.BEGINS;
-            multi.watchElsewhere(request, route::unwatch);
-        }
+        if (request.isExec() && multi.keepsWatches()) return Verdict.answer(Reply.NULL_ARRAY);
+        if (request.isExec() && multi.watchesElsewhere()) return new ForwardedWatch(this, route, request).exec(refusal);
         List<byte[][]> requests =
                 request.isExec() ? multi.handOver(wordsOf(request)) : List.<byte[][]>of(wordsOf(request));
-        if (watch == Route.Watch.BEGINS && shard.partitions().hasTransactions())
-            requests = List.of(multi.naming(request), requests.getFirst());
         int before = connection.database();
         Redo.Terms terms = Redo.Terms.of(connection);
         List<Invocation> parts = request.isExec() ? List.copyOf(multi.queued()) : List.of();
@@ -281,18 +280,26 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
             }));
             shard.gate().deliver(connection);
         };
-        route.ask(new Route.Asked(
-                terms.user(),
+        route.ask(asked(request, requests, Route.Watch.NONE, refusal, then));
+        return new Verdict.Answer(held);
+    }
+
+    /// The question that has the leader of a request's partition carry it out.
+    Route.Asked asked(
+            Request request, List<byte[][]> requests, Route.Watch watch, Reply refusal, Consumer<Route.Answered> then) {
+        Target target = request.target();
+        boolean publishes = request.isExec() && publishes(MultiState.partsOf(request));
+        return new Route.Asked(
+                request.connection().client().user(),
                 target.number(),
                 requests,
-                target.mayWrite() || publishes(parts) && shard.rules().hold(Rule.MESSAGE_IS_NOT_REPEATED),
+                target.mayWrite() || publishes && shard.rules().hold(Rule.MESSAGE_IS_NOT_REPEATED),
                 watch,
                 refusal,
                 then,
                 shard.partitions().spanVersion(target.number()),
                 request.mayBeStale(),
-                shard.rules().hold(Rule.REQUEST_BRINGS_SCRIPTS) ? request.scripts() : List.of()));
-        return new Verdict.Answer(held);
+                shard.rules().hold(Rule.REQUEST_BRINGS_SCRIPTS) ? request.scripts() : List.of());
     }
 
     /// True if a transaction has a message. Like a write, it is not sent again after a silence.
@@ -306,41 +313,7 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders) {
 
     /// Has the leaders of several partitions each watch their keys of a `WATCH`.
     public Verdict watchApart(Request request) {
-        Connection connection = request.connection();
-        Route route = Objects.requireNonNull(open(connection));
-        SortedMap<Integer, List<byte[]>> parts = new TreeMap<>();
-        for (byte[] key : MultiState.keysOf(request)) {
-            parts.computeIfAbsent(
-                            shard.partitions().targetOf(key).number(),
-                            _ -> new ArrayList<>(List.of(request.arguments()[0])))
-                    .add(key);
-        }
-        MultiState multi = MultiState.of(connection);
-        multi.watchElsewhere(request, route::unwatch);
-        PendingReply held = PendingReply.waiting(Reply.OK, false).withoutReceipt();
-        List<Reply> replies = new ArrayList<>();
-        parts.forEach((partition, words) -> {
-            List<byte[][]> requests = List.of(
-                    multi.naming(request), Databases.in(request.options().database(), words.toArray(byte[][]::new)));
-            route.ask(new Route.Asked(
-                    connection.client().user(),
-                    partition,
-                    requests,
-                    false,
-                    Route.Watch.BEGINS,
-                    NO_LEADER,
-                    answered -> {
-                        replies.add(answered.reply());
-                        if (replies.size() < parts.size()) return;
-                        held.replaceWith(replies.stream()
-                                .filter(each -> each instanceof Reply.Error)
-                                .findFirst()
-                                .orElse(Reply.OK));
-                        shard.gate().deliver(connection);
-                    },
-                    shard.partitions().spanVersion(partition)));
-        });
-        return new Verdict.Answer(held);
+        return new ForwardedWatch(this, Objects.requireNonNull(open(request.connection())), request).beginApart();
     }
 
     /// The words for another node: with the prefixes, and the database, level and session of the connection.

@@ -17,6 +17,10 @@ public interface Route {
     /// The answer if nothing was done, and keys have moved from or to the partition since the request was routed.
     Reply MOVED = Reply.error("TRYAGAIN the keys have moved to another partition: nothing was done");
 
+    /// The answer to a transaction that was not carried out, because its watches are not with the session that began
+    /// them any more.
+    Answered WATCH_LOST = new Answered(Reply.NULL_ARRAY);
+
     /// Stands for the span version of a request that does not depend on one.
     long ANY_SPAN = -1;
 
@@ -24,6 +28,12 @@ public interface Route {
     @SuppressWarnings("ReferenceEquality")
     static boolean isMoved(Reply reply) {
         return reply == MOVED;
+    }
+
+    /// True for [#WATCH_LOST] itself. A leader that has seen a change answers nil, too.
+    @SuppressWarnings("ReferenceEquality")
+    static boolean isWatchLost(Answered answered) {
+        return answered == WATCH_LOST;
     }
 
     /// A request for the leader of its partition, whichever node that is.

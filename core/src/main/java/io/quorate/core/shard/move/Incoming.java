@@ -53,6 +53,7 @@ final class Incoming {
     private long heardNanos;
     private boolean isBusy;
     private boolean isOver;
+    private boolean isMade;
 
     /// From the last piece on, keeps `FLUSHALL` away; null before.
     private @Nullable Hold hold;
@@ -86,6 +87,7 @@ final class Incoming {
         if (piece.sequence() != sequence + 1 || isBusy || piece.isLast() && !isHolding()) return;
         isBusy = true;
         if (piece.isLast() && lead.rules.hold(Rule.TARGET_TAKES_TIME)) lead.partition.witness(piece.lastTime());
+        lead.node.watches().adopt(lead.partition.number(), piece.watches(), this::hasArrived);
         var attempt = new Attempt(piece);
         lead.write(() -> !isOver, attempt::record, offset -> {
             if (offset < 0) {
@@ -129,6 +131,12 @@ final class Incoming {
             if (piece.isLast()) lastHolders = holders;
             answer.accept(MoveMessage.Status.COMMITTED, counts);
         }
+    }
+
+    /// True once the move has taken effect. Otherwise the source may have written the keys since the last piece.
+    private boolean hasArrived() {
+        isMade = isMade || lead.hasMade(move);
+        return isMade || !lead.rules.hold(Rule.WATCH_AWAITS_MOVE);
     }
 
     private boolean isHolding() {
@@ -222,6 +230,7 @@ final class Incoming {
     void end() {
         if (isOver) return;
         isOver = true;
+        isMade = lead.hasMade(move); // the metadata remember only the last move
         lead.partition.tap(null);
         if (hold != null && !lead.isOver) lead.partition.locks().close(hold, () -> {});
     }

@@ -3,6 +3,7 @@ package io.quorate.core.shard.move;
 import io.quorate.core.commitlog.Room;
 import io.quorate.core.control.Members;
 import io.quorate.core.control.Metadata;
+import io.quorate.core.control.Move;
 import io.quorate.core.control.MoveCopies;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Ring;
@@ -81,6 +82,15 @@ final class Lead {
     /// False if a move would leave its keys with too few copies, as far as this node can tell.
     boolean canKeepCopies(PartitionId source, PartitionId target) {
         return copiesOf(source).canBeKeptBy(target) || !rules.hold(Rule.MOVE_KEEPS_COPIES);
+    }
+
+    /// True if a move has taken effect, and is the partition's last.
+    boolean hasMade(Move move) {
+        return metadata()
+                .placements()
+                .shareOf(id)
+                .filter(share -> share.move() == move.id())
+                .isPresent();
     }
 
     /// True if the partition may begin to send or to take keys.

@@ -5,6 +5,7 @@ import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
 import io.quorate.core.control.Move;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.rpc.RequestId;
+import io.quorate.core.shard.multi.CarriedWatch;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.SpanRow;
 import io.quorate.core.store.WriteSet;
@@ -38,7 +39,15 @@ public sealed interface MoveMessage {
     ///
     /// @param bytes the size of the whole span, roughly
     /// @param lastTime in the last piece the highest hybrid time of the source; else 0
-    record Piece(RequestId request, Move move, long sequence, long bytes, long lastTime, List<Row> rows)
+    /// @param watches in the last piece those of the keys that move; else, and from older releases, none
+    record Piece(
+            RequestId request,
+            Move move,
+            long sequence,
+            long bytes,
+            long lastTime,
+            List<Row> rows,
+            List<CarriedWatch> watches)
             implements MoveMessage {
         boolean isLast() {
             return lastTime != 0;
@@ -96,6 +105,7 @@ public sealed interface MoveMessage {
                     sink.putSized(row.change().key().bytes());
                     sink.putSized(row.change().newValue());
                 }
+                if (!piece.watches().isEmpty()) CarriedWatch.encode(piece.watches(), sink);
             }
             case Taken taken -> {
                 sink.putByte(TAKEN);
@@ -128,7 +138,8 @@ public sealed interface MoveMessage {
                         source.getVarint(),
                         source.getVarint(),
                         source.getLong(),
-                        rows(source));
+                        rows(source),
+                        source.remaining() == 0 ? List.of() : CarriedWatch.decode(source));
             case TAKEN ->
                 new Taken(
                         RequestId.decode(source),

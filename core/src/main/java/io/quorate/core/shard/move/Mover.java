@@ -152,11 +152,7 @@ final class Mover {
             moves.send(target, new MoveMessage.Cancel(ended.move));
         if (outcome == Outgoing.Outcome.TARGET_BUSY)
             empty.isBusy(ended.move.target().partition());
-        boolean isMade = lead.metadata()
-                .placements()
-                .shareOf(lead.id)
-                .filter(share -> share.move() == ended.move.id())
-                .isPresent();
+        boolean isMade = lead.hasMade(ended.move);
         boolean isMerge = its.reason() == Planner.Reason.MERGE;
         // A target may be busy, or decline a merge, without any fault.
         boolean isRestart =

@@ -16,6 +16,7 @@ import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
 import io.quorate.core.rpc.RequestId;
 import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.multi.Watches;
 import io.quorate.core.shard.partition.Partition;
 import io.quorate.core.shard.partition.PartitionContext;
 import io.quorate.core.shard.partition.PartitionObserver;
@@ -58,6 +59,7 @@ public final class Moves implements PartitionObserver, PeerService {
     public record Surroundings(
             PartitionContext storage,
             SlotMap map,
+            Watches watches,
             Supplier<Metadata> metadata,
             Consumer<Change> proposer,
             Predicate<NodeId> isAlive,

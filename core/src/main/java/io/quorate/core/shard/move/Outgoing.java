@@ -8,6 +8,7 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.shard.hold.LockTable;
+import io.quorate.core.shard.multi.CarriedWatch;
 import io.quorate.core.shard.partition.OwnRun;
 import io.quorate.core.shard.partition.WriteBrake;
 import io.quorate.core.store.SpanRow;
@@ -78,6 +79,7 @@ final class Outgoing {
     private final Lead lead;
     private final Sender sender;
     private final Consumer<Outcome> then;
+    private final MovedRows moved;
     private final SpanCopy copy;
     private final int usualPieceBytes;
     private long freezeNanosMax;
@@ -121,8 +123,8 @@ final class Outgoing {
         this.sender = sender;
         this.then = then;
         boolean isSmallRange = lead.id.isRanged() && move.table().isEmpty() && bytes < lead.gauge.bytes() / SMALL_PARTS;
-        copy = new SpanCopy(
-                MovedRows.of(move, lead.metadata(), lead.rules), isSmallRange, lead.partition.latestTime(), lead.rules);
+        moved = MovedRows.of(move, lead.metadata(), lead.rules);
+        copy = new SpanCopy(moved, isSmallRange, lead.partition.latestTime(), lead.rules);
         usualPieceBytes = lead.rules.limit(PIECE_BYTES, 256);
         backlogMax = (long) BACKLOG_PIECES * usualPieceBytes;
         beganNanos = lead.nowNanos();
@@ -279,7 +281,10 @@ final class Outgoing {
         isBusy = true;
         for (MoveMessage.Row row : rows) sentBytes += row.bytes();
         long number = sequence++;
-        sender.send(request -> new MoveMessage.Piece(request, move, number, bytes, lastTime, rows), this::taken);
+        List<CarriedWatch> watches =
+                lastTime == 0 ? List.of() : lead.node.watches().carry(lead.partition.number(), moved::hasKey);
+        sender.send(
+                request -> new MoveMessage.Piece(request, move, number, bytes, lastTime, rows, watches), this::taken);
     }
 
     private void taken(MoveMessage.@Nullable Taken answer) {
@@ -344,7 +349,6 @@ final class Outgoing {
                     if (!isCommitted) end(Outcome.FAILED);
                     if (isOver) return;
                     isProposed = true;
-                    lead.partition.missedWrites();
                     propose();
                 }));
     }
@@ -387,6 +391,9 @@ final class Outgoing {
 
     private void close(Outcome outcome) {
         if (!lead.isOver) lead.partition.tap(null);
+        // Before the thaw: the target may have written the keys, and they may come back.
+        boolean mayHaveLeft = isProposed && (outcome != Outcome.DECIDED || lead.hasMade(move));
+        if (mayHaveLeft && lead.rules.hold(Rule.WATCH_LEAVES_WITH_KEY)) lead.partition.missedWrites(moved::hasKey);
         setBrake();
         thaw();
         then.accept(outcome);

@@ -8,8 +8,8 @@
 /// Holds: at most one partition serves a key, and it has every acknowledged write to that key.
 ///
 /// May use `commitlog`, `control`, `identity`, `node.host`, `once`, `partition`, `rpc`, `rule`, `shard.env`,
-/// `shard.gc`, `shard.hold`, `shard.load`, `shard.partition`, `shard.request`, `shard.slots`, `store`, `table`, `txn`,
-/// `wire`.
+/// `shard.gc`, `shard.hold`, `shard.load`, `shard.multi`, `shard.partition`, `shard.request`, `shard.slots`, `store`,
+/// `table`, `txn`, `wire`.
 @NullMarked
 package io.quorate.core.shard.move;
 

@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The transaction of a connection: the commands between `MULTI` and `EXEC`, and the keys that it watches.
@@ -39,8 +40,8 @@ public final class MultiState {
     /// @param existed whether the key existed when the watch began
     /// @param token names the `WATCH` that has begun it
     /// @param partition the partition that had the key then
-    /// @param spanVersion that of the partition then
-    record Watch(boolean existed, long token, int partition, long spanVersion) {}
+    /// @param hasArrived see [Watches#adopt]
+    record Watch(boolean existed, long token, int partition, BooleanSupplier hasArrived) {}
 
     /// Keys that this node watches.
     final Map<RowKey, Watch> watched = new TreeMap<>();
@@ -52,12 +53,14 @@ public final class MultiState {
     long nextToken;
     /// True if one of these keys has changed.
     boolean isWatchBroken;
+    /// True if the leader that began a watch may have missed a write to its key: see [Watches].
+    boolean isWatchLost;
     /// Keys that another node watches for this connection.
     private final List<byte[]> watchedElsewhere = new ArrayList<>();
 
     private Runnable unwatchElsewhere = () -> {};
 
-    private MultiState() {}
+    MultiState() {}
 
     /// The state of a connection.
     public static MultiState of(Connection connection) {
@@ -173,7 +176,7 @@ public final class MultiState {
         return keys;
     }
 
-    /// Hands the transaction over to another node, which also ends its watches there.
+    /// The transaction for another node, which also ends its watches there.
     ///
     /// @param exec the `EXEC` with its prefixes
     /// @return the requests that the other node carries out together
@@ -184,7 +187,6 @@ public final class MultiState {
         requests.add(MULTI);
         for (Invocation part : queued()) requests.add(part.options().forwarded(part.arguments()));
         requests.add(exec);
-        watchedElsewhere.clear();
         return requests;
     }
 
@@ -197,10 +199,6 @@ public final class MultiState {
 
     public boolean isWatchBroken() {
         return isWatchBroken;
-    }
-
-    public boolean watchesHere() {
-        return !watched.isEmpty();
     }
 
     public boolean watchesElsewhere() {
@@ -221,7 +219,7 @@ public final class MultiState {
     /// The request that goes before a forwarded `WATCH`, and gives it its token.
     public byte[][] naming(Request watch) {
         var sink = new ByteSink(2 * Long.BYTES);
-        sink.putLong(firstToken);
+        sink.putLong(firstToken != 0 ? firstToken : watch.seed());
         sink.putLong(watch.seed());
         return new byte[][] {TransactionCommands.NAMING.getBytes(StandardCharsets.US_ASCII), sink.toByteArray()};
     }
@@ -241,11 +239,22 @@ public final class MultiState {
         isWatchBroken = true;
     }
 
+    /// Learns that a leader can no longer answer for a watch that it has begun.
+    public void loseWatch() {
+        isWatchLost = true;
+    }
+
+    /// True if the transaction cannot be left to one other node, because that node does not have all its watches.
+    public boolean keepsWatches() {
+        return !watched.isEmpty() || isWatchLost || isWatchBroken;
+    }
+
     void unwatch() {
         watched.clear();
         tokens.clear();
         firstToken = 0;
         isWatchBroken = false;
+        isWatchLost = false;
         if (watchedElsewhere.isEmpty()) return;
         watchedElsewhere.clear();
         unwatchElsewhere.run();

@@ -17,6 +17,7 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Invocation;
 import io.quorate.core.shard.request.Request;
@@ -158,7 +159,8 @@ public record TransactionCommands(
     /// True if a watched key has changed. A key past its deadline has changed, too, even if it is not deleted
     /// yet.
     private boolean isWatchBroken(MultiState state, Execution execution) {
-        if (watches.isBroken(state)) {
+        // In a transaction over partitions, the present leaders have checked the watches.
+        if (state.isWatchBroken || execution.partition() != Target.SEVERAL && watches.isLost(state)) {
             // The reply reveals a change, so it has to wait until the change is durable.
             if (rules.hold(Rule.NIL_WAITS_FOR_WHAT_IT_SAW))
                 execution.transaction().seeAll();

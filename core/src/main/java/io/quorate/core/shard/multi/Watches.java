@@ -4,60 +4,94 @@ import io.quorate.core.command.Caller;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.partition.PartitionObserver;
 import io.quorate.core.shard.partition.Partitions;
-import io.quorate.core.shard.slots.SlotRange;
+import io.quorate.core.shard.request.Connection;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The connections that watch each key: optimistic locking, as Redis's `WATCH`.
+///
+/// A watch is *broken* if its key has changed, and *lost* if this shard may not see all writes to its key. Before a
+/// planned change, the key's next leader [adopts][#adopt] the watch. A transaction over partitions finds it there by
+/// its token.
 public final class Watches implements PartitionObserver {
+    /// Time for which a watch without a connection is kept. Nobody reports its end.
+    private static final long ADOPTED_NANOS = 60_000_000_000L;
+
+    /// Most memory of such watches in a shard: some 30,000 keys. One hand-over or move carries up to a quarter of it.
+    private static final long ADOPTED_BYTES_MAX = 16 << 20;
+
+    private static final long CARRIED_BYTES_MAX = ADOPTED_BYTES_MAX / 4;
+
+    /// The watches that are not lost.
     private final NavigableMap<RowKey, Set<MultiState>> watchers = new TreeMap<>();
+
+    /// The watches without a connection, oldest first.
+    private final SequencedMap<MultiState, CarriedWatch> adopted = new LinkedHashMap<>();
+
+    private final ShardEnv env;
     private final Partitions partitions;
     private final Rules rules;
+    private long adoptedBytes;
 
-    public Watches(Partitions partitions, Rules rules) {
+    public Watches(ShardEnv env, Partitions partitions, Rules rules) {
+        this.env = env;
         this.partitions = partitions;
         this.rules = rules;
     }
 
     /// @param exists whether the key exists: a missing key does not change when all keys are deleted
     void watch(MultiState state, RowKey head, boolean exists, long token, int partition) {
-        state.watches(head, token);
-        var watch = new MultiState.Watch(exists, token, partition, partitions.spanVersion(partition));
+        add(state, head, new MultiState.Watch(exists, token, partition, () -> true));
+    }
+
+    private void add(MultiState state, RowKey head, MultiState.Watch watch) {
+        state.watches(head, watch.token());
         if (state.watched.putIfAbsent(head, watch) != null) return;
         watchers.computeIfAbsent(head, _ -> new LinkedHashSet<>()).add(state);
     }
 
-    /// True if this node has watched a key since the `WATCH` with a token, and no key of that client has changed.
+    /// True if a key's leaders have watched it since the `WATCH` with a token, and it has not changed.
     public boolean isIntact(RowKey head, long token) {
         for (MultiState state : watchers.getOrDefault(head, Collections.emptySet())) {
             MultiState.Watch watch = state.watched.get(head);
-            if (watch != null && watch.token() == token) return !state.isWatchBroken && !hasMoved(head, watch);
+            if (watch != null && watch.token() == token && isHere(head, watch)) return !state.isWatchBroken;
         }
         return false;
     }
 
-    /// True if a watched key of a connection may have changed.
-    boolean isBroken(MultiState state) {
-        for (var each : state.watched.entrySet()) if (hasMoved(each.getKey(), each.getValue())) return true;
-        return state.isWatchBroken;
+    /// True if no key of a connection is known to have changed, but only their present leaders can tell.
+    public boolean isLost(MultiState state) {
+        if (state.isWatchBroken) return false;
+        for (var each : state.watched.entrySet()) if (!isHere(each.getKey(), each.getValue())) return true;
+        return state.isWatchLost;
     }
 
-    /// A key may come back to this shard by a move, after another leader has written it.
-    private boolean hasMoved(RowKey head, MultiState.Watch watch) {
+    private boolean isHere(RowKey head, MultiState.Watch watch) {
+        return watch.hasArrived().getAsBoolean() && isIn(watch.partition(), head);
+    }
+
+    private boolean isIn(int partition, RowKey head) {
         try {
-            return partitions.spanVersion(watch.partition()) != watch.spanVersion()
-                    || !partitions.isIn(watch.partition(), Key.bytesOfHead(head.bytes()));
+            return partitions.isIn(partition, Key.bytesOfHead(head.bytes()));
         } catch (Refusal _) {
-            return true; // the table is being created or dropped
+            return false; // the table is being created or dropped
         }
     }
 
@@ -71,7 +105,71 @@ public final class Watches implements PartitionObserver {
         state.unwatch();
     }
 
-    /// Marks the connections that watch a key that was written.
+    // ---- Planned changes ----
+
+    /// The intact watches of some keys in a partition, as many as one message may carry.
+    public List<CarriedWatch> carry(int partition, Predicate<byte[]> keys) {
+        List<CarriedWatch> all = new ArrayList<>();
+        long bytes = 0;
+        for (var each : watchers.entrySet()) {
+            RowKey head = each.getKey();
+            if (!keys.test(Key.bytesOfHead(head.bytes()))) continue;
+            for (MultiState state : each.getValue()) {
+                MultiState.Watch watch = Objects.requireNonNull(state.watched.get(head));
+                if (watch.partition() != partition || state.isWatchBroken || !isHere(head, watch)) continue;
+                var carried = new CarriedWatch(head, watch.token(), watch.existed());
+                bytes += carried.memoryBytes();
+                if (bytes > CARRIED_BYTES_MAX) return all;
+                all.add(carried);
+            }
+        }
+        return all;
+    }
+
+    /// Goes on with watches that have no connection here, for a limited time. No write to their keys may have happened
+    /// since they were listed.
+    ///
+    /// @param hasArrived false while the keys are still another partition's, which may write them
+    public void adopt(int partition, List<CarriedWatch> watches, BooleanSupplier hasArrived) {
+        for (CarriedWatch carried : watches) {
+            var state = new MultiState();
+            add(state, carried.head(), new MultiState.Watch(carried.existed(), carried.token(), partition, hasArrived));
+            adopted.put(state, carried);
+            adoptedBytes += carried.memoryBytes();
+            env.schedule(ADOPTED_NANOS, () -> forget(state));
+        }
+        // The oldest watches have most likely ended.
+        while (adoptedBytes > ADOPTED_BYTES_MAX) forget(adopted.firstEntry().getKey());
+    }
+
+    private void forget(MultiState state) {
+        CarriedWatch carried = adopted.remove(state);
+        if (carried == null) return;
+        adoptedBytes -= carried.memoryBytes();
+        unwatch(state);
+    }
+
+    /// As above, for the keys that a partition owns now.
+    public void adoptOwn(int partition, List<CarriedWatch> watches) {
+        adopt(
+                partition,
+                watches.stream().filter(watch -> isIn(partition, watch.head())).toList(),
+                () -> true);
+    }
+
+    /// Lets the watches of another node's client outlast its connection, which ends because a request was sent back.
+    public void detach(Connection connection) {
+        MultiState state = MultiState.of(connection);
+        state.watched.forEach((head, watch) -> {
+            if (state.isWatchBroken
+                    || !watchers.getOrDefault(head, Collections.emptySet()).contains(state)) return;
+            adoptOwn(watch.partition(), List.of(new CarriedWatch(head, watch.token(), watch.existed())));
+        });
+        unwatch(state);
+    }
+
+    // ---- Writes ----
+
     public boolean isWatched(RowKey head) {
         return watchers.containsKey(head);
     }
@@ -88,15 +186,21 @@ public final class Watches implements PartitionObserver {
         }
     }
 
-    /// Marks the connections that watch a key in some slots.
     @Override
-    public void missedWrites(SlotRange slots) {
-        if (watchers.isEmpty()) return;
-        for (int database = 0; database < RowKey.DATABASES_MAX; database++) {
-            watchers.subMap(slots.start(database), true, slots.end(database), false)
-                    .values()
-                    .forEach(Watches::breakAll);
-        }
+    public void missedWrites(int partition, Predicate<byte[]> keys) {
+        watchers.entrySet().removeIf(each -> {
+            RowKey head = each.getKey();
+            if (keys.test(Key.bytesOfHead(head.bytes())))
+                each.getValue().removeIf(state -> lose(state, head, partition));
+            return each.getValue().isEmpty();
+        });
+    }
+
+    /// Marks a watch as lost, and returns true, if it belongs to a partition.
+    private static boolean lose(MultiState state, RowKey head, int partition) {
+        if (Objects.requireNonNull(state.watched.get(head)).partition() != partition) return false;
+        state.loseWatch();
+        return true;
     }
 
     private static void breakWhereItExisted(RowKey head, Set<MultiState> states) {

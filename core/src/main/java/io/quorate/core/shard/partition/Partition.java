@@ -370,8 +370,12 @@ public final class Partition {
 
     /// Tells the observers that other nodes may have written this partition's keys.
     public void missedWrites() {
-        SlotRange now = slots();
-        observers.forEach(each -> each.missedWrites(now));
+        missedWrites(_ -> true);
+    }
+
+    /// As above, for some of the keys.
+    public void missedWrites(Predicate<byte[]> keys) {
+        observers.forEach(each -> each.missedWrites(number, keys));
     }
 
     // ---- The store ----

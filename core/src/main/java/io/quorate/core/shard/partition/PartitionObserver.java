@@ -1,12 +1,14 @@
 package io.quorate.core.shard.partition;
 
 import io.quorate.core.command.Caller;
-import io.quorate.core.shard.slots.SlotRange;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.log.Position;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
 import java.util.OptionalLong;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A feature's attachment to the partitions of its shard: it hears of their writes, and may protect their rows.
@@ -21,8 +23,15 @@ public interface PartitionObserver {
     /// @param ages the greatest possible age of that replica's state at a moment; empty if it is unknown
     default void applied(WriteSet writeSet, LongFunction<OptionalLong> ages) {}
 
-    /// Learns that other nodes may have written any key in some slots.
-    default void missedWrites(SlotRange slots) {}
+    /// Learns that other leaders may have written some keys of a partition, or may do so from now on.
+    default void missedWrites(int partition, Predicate<byte[]> keys) {}
+
+    /// Learns that this leader runs no more requests, and that another node may take its log over. The hand-over may
+    /// still be given up.
+    default void handsOver(int partition, NodeId successor, Position end) {}
+
+    /// Learns where the log of the earlier leaders ends, just before [#leads].
+    default void inherits(int partition, Position end) {}
 
     /// Learns that this node serves a partition from now on, before any request runs. Called inside the replica.
     default void leads(Partition partition) {}

@@ -84,6 +84,8 @@ public final class ReplicatedPartition implements HostedReplica {
     private boolean hasServed;
     /// End of the log when this process last served requests.
     private Position servedEnd = Position.START;
+    /// End of the log when the observers last heard of the present hand-over.
+    private Position handedEnd = Position.START;
 
     ReplicatedPartition(
             int number,
@@ -159,13 +161,13 @@ public final class ReplicatedPartition implements HostedReplica {
     public void assign(Assignment assignment) {
         figures.assigned(assignment.epoch());
         replica.assign(assignment);
-        interim.look(env.monotonicNanos());
+        lookAtInterim();
     }
 
     @Override
     public void tick() {
         replica.tick();
-        interim.look(env.monotonicNanos());
+        lookAtInterim();
         log.tick();
         replies.giveUpWaiting();
     }
@@ -204,7 +206,9 @@ public final class ReplicatedPartition implements HostedReplica {
 
     @Override
     public void handOver(NodeId successor) {
-        if (interim.handOver(successor, env.monotonicNanos())) surroundings.touch(partition.number());
+        if (!interim.handOver(successor, env.monotonicNanos())) return;
+        handedEnd = Position.START;
+        surroundings.touch(partition.number());
     }
 
     @Override
@@ -235,7 +239,16 @@ public final class ReplicatedPartition implements HostedReplica {
         feed.settled(partition);
         replica.sendGathered();
         partition.brake().set(WriteBrake.Cause.REPLICA, replica.backlogs().isBraking());
-        if (interim.isDue()) interim.look(env.monotonicNanos());
+        if (interim.isDue()) lookAtInterim();
+    }
+
+    private void lookAtInterim() {
+        interim.look(env.monotonicNanos());
+        NodeId successor = interim.successor().orElse(null);
+        Position end = replica.log().end();
+        if (successor == null || successor.equals(replica.node()) || end.equals(handedEnd)) return;
+        handedEnd = end;
+        for (PartitionObserver each : observers) each.handsOver(partition.number(), successor, end);
     }
 
     // ---- The rows ----
@@ -312,6 +325,7 @@ public final class ReplicatedPartition implements HostedReplica {
             // everything.
             if (!reign.inherited().equals(servedEnd)) partition.missedWrites();
             hasServed = true;
+            for (PartitionObserver each : observers) each.inherits(partition.number(), reign.inherited());
             for (PartitionObserver each : observers) each.leads(partition);
             if (!reign.inherited().equals(Position.START)) figures.serving(epoch);
             surroundings.serving(partition.number(), reign.assignment());

@@ -9,12 +9,14 @@ import io.quorate.core.shard.hold.LockTable;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.KeySearch;
 import io.quorate.core.shard.partition.Partition;
+import io.quorate.core.shard.slots.ByPrefix;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.RowGate;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Demand;
+import io.quorate.core.table.TableName;
 import io.quorate.core.time.HybridTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,11 +109,13 @@ final class TableDuties {
 
     private void begin(TableEntry entry, Backpressure backpressure) {
         // Once the table opens, other nodes may write its keys, and do not know who watches them here.
-        if (entry.phase().isClosing()) partition.missedWrites();
+        String table = entry.table().name();
+        if (entry.phase().isClosing())
+            partition.missedWrites(key -> table.equals(TableName.DEFAULT) || ByPrefix.isOf(key, 0, table));
         WriteSet mark = partition.begin(Fetched.NOTHING).writeSet();
         if (backpressure.room(mark) != Room.READY) return;
         long offset = partition.append(mark, COMMITTED);
-        var search = new KeySearch(partition, COMMITTED, entry.table().name(), entry.phase() == Phase.ERASING);
+        var search = new KeySearch(partition, COMMITTED, table, entry.phase() == Phase.ERASING);
         long millis = entry.phase() == Phase.MOVING && map.keepsTimes() ? HybridTime.eraMillis(mark.time()) : 0;
         duties.put(entry.version(), new Duty(entry, search, offset, millis));
     }

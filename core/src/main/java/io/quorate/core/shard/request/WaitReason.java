@@ -24,6 +24,8 @@ public enum WaitReason {
     DATA(false),
     /// The answer of another node to a blocking command. If the keys have no data, the request then waits for [#DATA].
     ELSEWHERE(false),
+    /// The answer of another node to a `WATCH`, or to the `EXEC` behind it.
+    WATCHES(false),
     /// The answer of another node that its client is still there, before a pop for that client.
     CLIENT(true),
     /// The next turn, in which the request runs its next piece.

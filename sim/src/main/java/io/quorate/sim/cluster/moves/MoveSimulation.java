@@ -56,6 +56,9 @@ public final class MoveSimulation {
         for (Rule rule :
                 List.of(Rule.NEW_TABLE_HAS_ALL_COPIES, Rule.SHORT_SET_GROWS_AT_ONCE, Rule.REMOVAL_KEEPS_COPIES))
             tests.put(rule, "CopyStoryTest.aStoryFailsWithoutItsRule");
+        tests.put(Rule.WATCH_LEAVES_WITH_KEY, "WatchStoryTest.aKeyThatComesBackHasNotEscapedItsWatch");
+        tests.put(Rule.WATCH_AWAITS_MOVE, "SplitStoryTest.theWatchesOfAMoveThatWasGivenUpDoNotCount");
+        tests.put(Rule.WATCH_NEEDS_SAME_LOG, "SplitStoryTest.theWatchesOfAHandOverThatWasGivenUpDoNotCount");
         return tests;
     }
 

@@ -90,12 +90,64 @@ class SplitStoryTest {
         return Replies.number(split.story.askAt(split.target, "PTTL t:z")) - 60_000;
     }
 
+    @Test
+    void theWatchesOfAMoveThatWasGivenUpDoNotCount() {
+        assertThat(execAfterASecondMove(Rules.ALL)).isEqualTo("nil");
+        assertThat(execAfterASecondMove(Rules.without(Rule.WATCH_AWAITS_MOVE))).isEqualTo("[new]");
+    }
+
+    private static String execAfterASecondMove(Rules rules) {
+        var split = new Split(rules);
+        StoryClient client = split.watch();
+        Change first = split.prepare();
+        split.ask(split.target, "TABLE CREATE other"); // cancels the move
+        assertThat(split.ask(split.source, "SET t:z new")).isEqualTo("+OK");
+        split.story.await(() -> !split.proposals.getLast().equals(first));
+        split.decide(split.proposals.getLast());
+        return client.ask("MULTI", "GET t:z", "EXEC");
+    }
+
+    @Test
+    void theWatchesOfAHandOverThatWasGivenUpDoNotCount() {
+        assertThat(execAfterALateTakeover(Rules.ALL)).isEqualTo("nil");
+        assertThat(execAfterALateTakeover(Rules.without(Rule.WATCH_NEEDS_SAME_LOG)))
+                .isEqualTo("[new]");
+    }
+
+    private static String execAfterALateTakeover(Rules rules) {
+        var split = new Split(rules);
+        StoryClient client = split.watch();
+        Runnable _ = split.story
+                .run
+                .fleet()
+                .network()
+                .hold(it ->
+                        it.from().equals(split.source.id()) && it.inControlPlane() instanceof ControlMessage.Reported);
+        split.source.running().node().replicas().replica(split.id(0).code()).handOver(split.third.id());
+        assertThat(split.ask(split.source, "SET t:z new")).isEqualTo("+OK");
+        split.lead(0, split.third);
+        return client.ask("MULTI", "GET t:z", "EXEC");
+    }
+
+    @Test
+    void aWatchedKeyThatExpiresOnItsWayHasChanged() {
+        var split = new Split(Rules.ALL);
+        split.ask(split.source, "EXPIRE t:z 2");
+        StoryClient client = split.watch();
+        Change move = split.prepare();
+        split.story.pass(2);
+        split.decide(move);
+        assertThat(client.ask("MULTI", "GET t:z", "EXEC")).isEqualTo("nil");
+    }
+
     /// A range with keys, led by `source`, and an empty partition, led by `target`, which is the controller.
     private static final class Split {
         final Story story;
         final SimNode<NodeProcess> source;
         final SimNode<NodeProcess> target;
         final SimNode<NodeProcess> third;
+        /// The moves that the source has proposed since [#prepare].
+        final List<Change> proposals = new ArrayList<>();
 
         Split(Rules rules) {
             story = new Story(rules, run -> Draws.founding(run.chance(), 3, 1), withoutHandOvers());
@@ -148,16 +200,23 @@ class SplitStoryTest {
 
         /// Lets the source send its keys and freeze. Returns its proposal, which does not reach the controller.
         Change prepare() {
-            List<Change> moves = new ArrayList<>();
             Runnable _ = story.run
                     .fleet()
                     .network()
                     .hold(it -> it.inControlPlane() instanceof ControlMessage.Proposed proposed
                             && proposed.change() instanceof Change.SpanMoved move
-                            && moves.add(move));
+                            && proposals.add(move));
             new NodeCall(story.run, source.running(), _ -> {}).send("TABLE SPLIT t t:z");
-            story.await(() -> !moves.isEmpty());
-            return moves.getFirst();
+            story.await(() -> !proposals.isEmpty());
+            return proposals.getFirst();
+        }
+
+        /// A client of the third node that watches `t:z`.
+        StoryClient watch() {
+            var client = new StoryClient(
+                    story, third.running(), third.running().shards().getFirst());
+            assertThat(client.ask("WATCH t:z")).isEqualTo("+OK");
+            return client;
         }
 
         void decide(Change move) {
