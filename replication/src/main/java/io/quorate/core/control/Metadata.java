@@ -60,21 +60,6 @@ public record Metadata(
             LibraryList.NONE,
             Shards.ONE);
 
-    /// First byte of the encoding: its version.
-    private static final int VERSION = 1;
-
-    /// The version from [FeatureLevel#MOVES] on, whose placements have spans.
-    private static final int WITH_SPANS = 2;
-
-    /// The version from [FeatureLevel#REPAIR] on, with the conditions of members and with absent replicas.
-    private static final int WITH_CONDITIONS = 3;
-
-    /// The version of a cluster with several shards.
-    private static final int WITH_SHARDS = 4;
-
-    /// The version from [FeatureLevel#GATHERING] on.
-    private static final int WITH_GATHERING = 5;
-
     /// Result of applying a change.
     public sealed interface Outcome {
         /// The change was made.
@@ -583,75 +568,13 @@ public record Metadata(
 
     /// Appends the encoded metadata to a sink.
     public void encode(ByteSink sink) {
-        boolean hasConditions = level >= FeatureLevel.REPAIR;
-        if (shards.count() > 1 || level >= FeatureLevel.GATHERING) {
-            sink.putByte(level >= FeatureLevel.GATHERING ? WITH_GATHERING : WITH_SHARDS);
-            shards.encode(sink);
-        } else {
-            sink.putByte(hasConditions ? WITH_CONDITIONS : level >= FeatureLevel.MOVES ? WITH_SPANS : VERSION);
-        }
-        sink.putVarint(index);
-        sink.putLong(clusterId);
-        sink.putVarint(partitioning.count());
-        members.encode(sink, hasConditions);
-        tables.encode(sink);
-        placements.encode(sink, level);
-        // Written only if needed. An older program, which would ignore the level, cannot belong to a cluster that has
-        // one.
-        if (level > FeatureLevel.FIRST) sink.putVarint(level);
-        if (level >= FeatureLevel.ONE_REDIS)
-            sink.putText(members.pipelineOrder().name());
-        boolean hasTimes =
-                libraries.hasState() || users.isUsed() || !tables.times().equals(TableTimes.NONE);
-        if (hasTimes || !leaderless.equals(LeaderlessPlacements.NONE)) leaderless.encode(sink, hasConditions);
-        if (hasTimes) tables.times().encode(sink);
-        // From this level on a flag says whether there are users, so that more can follow them.
-        if (hasTimes && level >= FeatureLevel.LIBRARIES) sink.putByte(users.isUsed() ? 1 : 0);
-        if (users.isUsed()) users.encode(sink);
-        if (libraries.hasState()) libraries.encode(sink);
+        MetadataCodec.encode(this, sink);
     }
 
     /// Reads what [#encode(ByteSink)] wrote.
     ///
     /// @throws MalformedException if the bytes are not metadata, or have an unknown version
     public static Metadata decode(ByteSource source) {
-        int version = source.getByte();
-        if (version < VERSION || version > WITH_GATHERING)
-            throw new MalformedException("metadata of unknown version " + version);
-        try {
-            Shards shards = version >= WITH_SHARDS ? Shards.decode(source) : Shards.ONE;
-            long index = source.getVarint();
-            long clusterId = source.getLong();
-            var partitioning = new Partitioning(Fields.smallNumber(source));
-            Members members = Members.decode(source, version >= WITH_CONDITIONS);
-            Tables tables = Tables.decode(source);
-            int earlier = version >= WITH_SPANS ? FeatureLevel.MOVES : FeatureLevel.FIRST;
-            Placements placements =
-                    Placements.decode(source, version >= WITH_GATHERING ? FeatureLevel.GATHERING : earlier);
-            int level = source.remaining() > 0 ? Fields.smallNumber(source) : FeatureLevel.FIRST;
-            if (level >= FeatureLevel.ONE_REDIS) members = members.ordering(source.getOneOf(PipelineOrder.values()));
-            LeaderlessPlacements leaderless = source.remaining() > 0
-                    ? LeaderlessPlacements.decode(source, version >= WITH_CONDITIONS)
-                    : LeaderlessPlacements.NONE;
-            if (source.remaining() > 0) tables = tables.with(TableTimes.decode(source));
-            boolean hasUsers = source.remaining() > 0 && (level < FeatureLevel.LIBRARIES || Fields.flag(source));
-            UserList users = hasUsers ? UserList.decode(source) : UserList.NONE;
-            LibraryList libraries = source.remaining() > 0 ? LibraryList.decode(source) : LibraryList.NONE;
-            return new Metadata(
-                    index,
-                    clusterId,
-                    partitioning,
-                    members,
-                    tables,
-                    placements,
-                    leaderless,
-                    level,
-                    users,
-                    libraries,
-                    shards);
-        } catch (IllegalArgumentException impossible) {
-            // Well-formed numbers may be out of a record's range, such as the size of an empty replica set.
-            throw new MalformedException(String.valueOf(impossible.getMessage()));
-        }
+        return MetadataCodec.decode(source);
     }
 }
