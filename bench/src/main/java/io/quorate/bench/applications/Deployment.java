@@ -47,7 +47,9 @@ record Deployment(List<ServerProcess> servers, ServerProcess entry, Optional<Loc
         List<LocalCluster.Part> parts = cluster.get().parts(TABLE);
         String name = "n" + (servers.indexOf(entry) + 1);
         long led = parts.stream().filter(part -> part.leader().equals(name)).count();
-        return "partitions: " + parts.size() + ", of which the applications' node leads " + led;
+        List<String> prefixes = cluster.get().gatheredPrefixes();
+        return "partitions: " + parts.size() + ", of which the applications' node leads " + led
+                + (prefixes.isEmpty() ? "" : "; gathered: " + String.join(" ", prefixes));
     }
 
     void stop() throws IOException {

@@ -100,6 +100,17 @@ public final class LocalCluster implements AutoCloseable {
         return parts;
     }
 
+    /// The prefixes of `GATHER LIST`; none for a release without that command.
+    public List<String> gatheredPrefixes() throws IOException {
+        try (RespClient client = client(1)) {
+            if (!(client.ask("GATHER", "LIST") instanceof List<?> rows)) return List.of();
+            return rows.stream()
+                    .map(row -> (List<?>) row)
+                    .map(pairs -> String.valueOf(pairs.get(pairs.indexOf("prefix") + 1)))
+                    .toList();
+        }
+    }
+
     /// @param number from 1
     public ServerProcess node(int number) {
         return servers.get(number - 1);

@@ -17,7 +17,8 @@ interface Limit {
     /// A limit for runs that are refused if they take longer.
     static Limit of(Duration longest) {
         long nanosMax = longest.toNanos();
-        return (nanos, moreNanos) ->
-                nanos + moreNanos > nanosMax ? TooLargeException.of("may run for at most " + longest.toMillis() + " ms") : null;
+        return (nanos, moreNanos) -> nanos + moreNanos > nanosMax
+                ? TooLargeException.of("may run for at most " + longest.toMillis() + " ms")
+                : null;
     }
 }

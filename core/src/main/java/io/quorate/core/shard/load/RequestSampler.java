@@ -43,6 +43,11 @@ public final class RequestSampler {
     private static final long SLOW_NANOS = 100_000_000;
 
     private static final int SLOW_COUNT_MAX = 20;
+    /// A blocking transaction counts so often: it finds no data, waits for its turn, and runs again. Its time tells
+    /// nothing.
+    private static final int BLOCKING_COUNT = 3;
+    /// Sampling ends if no controller takes the samples for so long.
+    private static final long UNASKED_NANOS = 60_000_000_000L;
     private static final Tag<Long> BEGAN = new Tag<>();
 
     private final Timers timers;
@@ -57,7 +62,7 @@ public final class RequestSampler {
     /// The last request, if it is a write whose successor is to be sampled with it; else null.
     private @Nullable Request leading;
 
-    /// True from the first [#take] on, which a single node never calls.
+    /// True while [#take] is called, which a single node never does.
     private boolean isOn;
 
     /// The sample of one kind of requests, each of which stands for `stride`.
@@ -163,19 +168,25 @@ public final class RequestSampler {
         Collection<byte[]> keys = used.bySlot().values();
         if (keys.isEmpty()) return;
         Connection connection = request.connection();
-        Long began = request.find(BEGAN);
-        int cost = began == null ? 1 : Math.clamp((timers.monotonicNanos() - began) / SLOW_NANOS, 1, SLOW_COUNT_MAX);
+        isOn = timers.monotonicNanos() - sinceNanos < UNASKED_NANOS;
         used.kind()
                 .add(new SampledRequests.Entry(
                         placementOf(keys),
                         target.number(),
                         keys.stream().map(PrefixSet::nameOf).toList(),
-                        target.mayWrite() || request.command().is(Command.Flag.BLOCKING) ? cost : 0,
+                        costOf(request, target),
                         connection.heldCount() > 0
                                 && (connection.isNode()
                                         ? partitions.pipelineOrder() == PipelineOrder.CONNECTION
                                         : connection.keepsOrder()),
                         connection.client().origin().map(ShardId::node)));
+    }
+
+    private int costOf(Request request, Target target) {
+        if (request.command().is(Command.Flag.BLOCKING)) return target.spans() ? BLOCKING_COUNT : 1;
+        if (!target.mayWrite()) return 0;
+        Long began = request.find(BEGAN);
+        return began == null ? 1 : Math.clamp((timers.monotonicNanos() - began) / SLOW_NANOS, 1, SLOW_COUNT_MAX);
     }
 
     /// The placement by hash that has all keys, and could gather them; 0 if there is none.

@@ -166,6 +166,15 @@ class LayoutStoryTest {
     }
 
     @Test
+    void aSlowWorkerThatWaitsOnSeveralKeysIsGathered() {
+        Story story = Story.of(Rules.ALL, LayoutPolicy.SPREAD.with(GatherMode.AUTO), 1);
+        story.pass(3);
+        new Load(story, Story.SECOND / 2, _ -> "LPUSH tasks t,BRPOP tasks tasks3 tasks6 tasks9 1").atEachShard(1);
+        story.pass(25);
+        assertThat(story.spans().gathered().former().origins()).containsOnlyKeys("tasks");
+    }
+
+    @Test
     void aWholeTableGathersBeforeItSplitsInSeveralSteps() {
         Story story = Story.of(Rules.ALL.with(new Scaled(1 << 15, 1)), LayoutPolicy.USUAL, 4);
         story.pass(3);
