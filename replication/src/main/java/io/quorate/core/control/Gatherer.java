@@ -20,8 +20,9 @@ import java.util.stream.Stream;
 ///
 /// A group of prefixes is watched when shards first report it, and judged by its figures when they report it again.
 final class Gatherer {
-    /// Joint requests a second with one key from which its group is gathered.
-    private static final int RATE_MIN = 10;
+    /// Joint requests a second with one key from which its group is gathered. A worker that makes one request at a
+    /// time reaches few on a busy machine.
+    private static final int RATE_MIN = 4;
 
     private static final long BYTES_MAX = 1L << 30;
 
@@ -32,7 +33,7 @@ final class Gatherer {
     private static final int RELEASE_ROUNDS = 720;
 
     /// Rounds for which a prefix stays watched. A slow queue works in bursts, and is not seen in every round.
-    private static final int WATCH_ROUNDS = 3;
+    private static final int WATCH_ROUNDS = 6;
 
     private final Rules rules;
 

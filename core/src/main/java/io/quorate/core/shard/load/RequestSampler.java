@@ -39,7 +39,7 @@ public final class RequestSampler {
     /// Bounds the stride while no controller takes the samples.
     private static final int STRIDE_MAX = 1 << 16;
 
-    /// A transaction counts once for each such time that it takes. Between regions, a queue never reaches ten a second.
+    /// A transaction counts once for each such time that it takes. Between regions, a queue makes few a second.
     private static final long SLOW_NANOS = 100_000_000;
 
     private static final int SLOW_COUNT_MAX = 20;

@@ -169,7 +169,7 @@ class LayoutStoryTest {
     void aSlowWorkerThatWaitsOnSeveralKeysIsGathered() {
         Story story = Story.of(Rules.ALL, LayoutPolicy.SPREAD.with(GatherMode.AUTO), 1);
         story.pass(3);
-        new Load(story, Story.SECOND / 2, _ -> "LPUSH tasks t,BRPOP tasks tasks3 tasks6 tasks9 1").atEachShard(1);
+        new Load(story, 5 * Story.SECOND / 4, _ -> "LPUSH tasks t,BRPOP tasks tasks3 tasks6 tasks9 1").atEachShard(1);
         story.pass(25);
         assertThat(story.spans().gathered().former().origins()).containsOnlyKeys("tasks");
     }
