@@ -9,6 +9,7 @@ import io.quorate.core.shard.blocking.BlockingRequests;
 import io.quorate.core.shard.bulk.BulkRequests;
 import io.quorate.core.shard.bulk.SnapshotReads;
 import io.quorate.core.shard.cache.Caches;
+import io.quorate.core.shard.forwarding.AwaitedWatches;
 import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.forwarding.RemoteLeaders;
 import io.quorate.core.shard.forwarding.ReplicaCounts;
@@ -97,7 +98,7 @@ final class Features {
         transactions = new TransactionCommands(watches, authorizer::errorAtExec, shard.rules());
         causal = new CausalRequests(shard);
         receipts = new Receipts(shard.partitions(), new TableStates(shard.env(), shard.partitions())::of);
-        forwarding = new Forwarding(shard, leaders, watches);
+        forwarding = new Forwarding(shard, leaders, watches, new AwaitedWatches(shard));
 
         order = new Order(shard);
         replicaCounts = new ReplicaCounts(shard.partitions(), forwarding);
@@ -198,6 +199,7 @@ final class Features {
         room.wakeIf(_ -> true);
         spanning.requests.stopped();
         spanning.participants.stopped();
+        forwarding.awaited().stopped();
         blocking.stopped();
     }
 }

@@ -93,7 +93,7 @@ final class ForwardedWatch {
     }
 
     private void begun(PendingReply reply) {
-        if (connection.isClosed()) return;
+        if (isOver()) return;
         multi.watchElsewhere(request, route::unwatch);
         // The watch may still begin, but too late for the reads behind it.
         if (reply.reply() instanceof Reply.Error) multi.breakWatch();
@@ -107,7 +107,7 @@ final class ForwardedWatch {
     }
 
     private void executed(Route.Answered answered) {
-        if (connection.isClosed()) return;
+        if (isOver()) return;
         if (Route.isWatchLost(answered)) {
             multi.loseWatch();
             again();
@@ -117,7 +117,13 @@ final class ForwardedWatch {
         shard.scheduler().finish(request, replyOf(answered));
     }
 
+    /// True if the client has left, or was answered when the shard stopped.
+    private boolean isOver() {
+        return connection.isClosed() || shard.lifecycle().hasStopped();
+    }
+
     private Verdict await(List<Route.Asked> questions) {
+        forwarding.awaited().add(request);
         return new Verdict.Wait(WaitReason.WATCHES, () -> questions.forEach(route::ask));
     }
 
@@ -129,8 +135,10 @@ final class ForwardedWatch {
 
     /// Makes the next attempt once the earlier requests are answered: these may have come back, too.
     private void again() {
-        if (connection.isClosed()) return;
-        Runnable wake = () -> shard.env().schedule(0, () -> shard.scheduler().wake(request, null));
+        if (isOver()) return;
+        Runnable wake = () -> shard.env().schedule(0, () -> {
+            if (!isOver()) shard.scheduler().wake(request, null);
+        });
         if (connection.heldCount() == 0) wake.run();
         else connection.whenAnswered(wake);
     }

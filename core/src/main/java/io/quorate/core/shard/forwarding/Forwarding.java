@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A parameter `refusal` is the reason why this node does not carry a request out. It is the reply if no other node
 /// does, either.
-public record Forwarding(ShardContext shard, RemoteLeaders leaders, Watches watches) {
+public record Forwarding(ShardContext shard, RemoteLeaders leaders, Watches watches, AwaitedWatches awaited) {
     private static final Tag<ForwardingState> STATE = new Tag<>();
     public static final Reply NOT_YET =
             Reply.error("TRYAGAIN nobody has carried out a request before this one: nothing was done");
@@ -246,7 +246,7 @@ public record Forwarding(ShardContext shard, RemoteLeaders leaders, Watches watc
         MultiState multi = MultiState.of(connection);
         if (TransactionCommands.isWatch(request.command()))
             return new ForwardedWatch(this, route, request).begin(refusal);
-        // Another node may have written the watched keys since this node was deposed.
+        // The leader does not have all watches, and no transaction over partitions can ask for them.
         if (request.isExec() && multi.keepsWatches()) return Verdict.answer(Reply.NULL_ARRAY);
         if (request.isExec() && multi.watchesElsewhere()) return new ForwardedWatch(this, route, request).exec(refusal);
         List<byte[][]> requests =

@@ -16,9 +16,8 @@ final class LastUses {
     /// `| units since the start u32 | key u32 |`; 0 marks a free slot.
     private long[] slots = new long[2 * SET_SLOTS];
 
-    /// For each slot, the seconds for which a restored key had been idle at the slot's time; empty until there is such
-    /// a
-    /// key. The time itself cannot be set back, because it also speaks for the keys that the set has forgotten.
+    /// For each slot, the seconds for which a restored key had been idle at the slot's time; empty until the first
+    /// such key. The time itself cannot be set back, because it also covers the keys that the set has forgotten.
     private int[] earlierSeconds = {};
 
     /// Uses that the table lacks. They are entered together, so that the processor's cache misses overlap.

@@ -43,8 +43,8 @@ public final class RequestSampler {
     private static final long SLOW_NANOS = 100_000_000;
 
     private static final int SLOW_COUNT_MAX = 20;
-    /// A blocking transaction counts so often: it finds no data, waits for its turn, and runs again. Its time tells
-    /// nothing.
+    /// A blocking transaction counts so often: it finds no data, waits for its turn, and runs again. Its time is
+    /// mostly that of the wait for data.
     private static final int BLOCKING_COUNT = 3;
     /// Sampling ends if no controller takes the samples for so long.
     private static final long UNASKED_NANOS = 60_000_000_000L;
@@ -62,7 +62,7 @@ public final class RequestSampler {
     /// The last request, if it is a write whose successor is to be sampled with it; else null.
     private @Nullable Request leading;
 
-    /// True while [#take] is called, which a single node never does.
+    /// True while a controller takes the samples; never on a single node.
     private boolean isOn;
 
     /// The sample of one kind of requests, each of which stands for `stride`.

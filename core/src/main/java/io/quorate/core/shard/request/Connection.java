@@ -212,7 +212,8 @@ public final class Connection implements Caller {
 
     /// True if a request waits only because its connection uses several partitions.
     public boolean awaitsPartitions() {
-        return (waitsFor == WaitReason.ORDER || waitsFor == WaitReason.TRANSACTION) && isInCluster();
+        return (waitsFor == WaitReason.ORDER || waitsFor == WaitReason.TRANSACTION || waitsFor == WaitReason.WATCHES)
+                && isInCluster();
     }
 
     /// True if requests may have to wait for other shards.

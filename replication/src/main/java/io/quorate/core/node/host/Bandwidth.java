@@ -19,8 +19,11 @@ public final class Bandwidth {
 
     /// Each step is followed by a rest of so many times its length: it also causes compactions, on several nodes.
     private static final int REST_FACTOR = 7;
-    /// As above, while the shard's thread uses at most the second share of a core, and its machine has the third left.
+    /// The factor while processors have time left.
     private static final int SPARE_REST_FACTOR = 1;
+    /// Time for which a measurement of the processors counts: three rounds of the controller.
+    private static final long MEASURED_NANOS = 15_000_000_000L;
+    /// Time is left if the shard's thread uses at most 70 % of a core, and its machine has half a core idle.
     private static final int THREAD_PERCENT_MAX = 70;
     private static final int IDLE_PERCENT_MIN = 50;
 
@@ -36,7 +39,9 @@ public final class Bandwidth {
     private long debtNanos;
     private long meanRate;
     private boolean isYielding;
-    private int restFactor = REST_FACTOR;
+    /// Whether the last measurement has found time left, and when it was made.
+    private boolean hasTimeLeft;
+    private long measuredNanos;
     private long restedNanos;
 
     public Bandwidth(LongSupplier nowNanos) {
@@ -66,8 +71,8 @@ public final class Bandwidth {
 
     /// Learns of the use of processors in the last seconds. Clients that leave time over lose little to a move.
     public void measured(UseReport.Work work) {
-        boolean hasTime = work.threadPercent() <= THREAD_PERCENT_MAX && work.idlePercent() >= IDLE_PERCENT_MIN;
-        restFactor = hasTime ? SPARE_REST_FACTOR : REST_FACTOR;
+        hasTimeLeft = work.threadPercent() <= THREAD_PERCENT_MAX && work.idlePercent() >= IDLE_PERCENT_MIN;
+        measuredNanos = nowNanos.getAsLong();
     }
 
     /// True while clients keep the cluster busy.
@@ -79,7 +84,8 @@ public final class Bandwidth {
     public void worked(long beganNanos) {
         if (!isYielding) return;
         long now = nowNanos.getAsLong();
-        restedNanos = now + restNanos() + restFactor * Math.min(now - beganNanos, WAIT_NANOS_MAX);
+        int factor = hasTimeLeft && now - measuredNanos < MEASURED_NANOS ? SPARE_REST_FACTOR : REST_FACTOR;
+        restedNanos = now + restNanos() + factor * Math.min(now - beganNanos, WAIT_NANOS_MAX);
     }
 
     /// The time for which a step that can wait should do so, beside [#waitNanos].

@@ -39,6 +39,10 @@ class BandwidthTest {
         work(10 * MILLI);
         assertThat(bandwidth.restNanos()).isEqualTo(10 * MILLI);
 
+        nowNanos += 20_000 * MILLI;
+        work(10 * MILLI);
+        assertThat(bandwidth.restNanos()).as("without a recent measurement").isEqualTo(70 * MILLI);
+
         for (UseReport.Work busy : List.of(new UseReport.Work(95, 700), new UseReport.Work(30, 10))) {
             nowNanos += bandwidth.restNanos();
             bandwidth.measured(busy);

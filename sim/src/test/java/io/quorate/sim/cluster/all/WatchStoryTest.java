@@ -135,6 +135,20 @@ class WatchStoryTest {
         assertThat(changed).map(Watcher::exec).containsOnly("nil");
     }
 
+    @Test
+    void aNodeThatStopsCallsAForwardedTransactionUncertain() {
+        Story story = Story.of(Rules.ALL, LayoutPolicy.USUAL, 1);
+        story.awaitRest();
+        int follower = story.leads(1) == 0 ? 1 : 2;
+        var process = story.node(follower).running();
+        var client = new StoryClient(story, process, process.shards().getFirst());
+        assertThat(client.ask("WATCH a", "MULTI", "INCR a")).isEqualTo("+QUEUED");
+
+        story.node(follower).disk().failNextWrite();
+
+        assertThat(client.ask("EXEC")).startsWith("-UNCERTAIN");
+    }
+
     /// A client at each shard, each of which watches a key of its own.
     private static List<Watcher> watching(Story story, String name) {
         List<Watcher> all = new ArrayList<>();
