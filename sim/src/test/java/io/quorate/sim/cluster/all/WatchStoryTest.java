@@ -139,14 +139,18 @@ class WatchStoryTest {
     void aNodeThatStopsCallsAForwardedTransactionUncertain() {
         Story story = Story.of(Rules.ALL, LayoutPolicy.USUAL, 1);
         story.awaitRest();
-        int follower = story.leads(1) == 0 ? 1 : 2;
-        var process = story.node(follower).running();
+        var follower = story.node(story.leads(1) == 0 ? 1 : 2);
+        var process = follower.running();
         var client = new StoryClient(story, process, process.shards().getFirst());
         assertThat(client.ask("WATCH a", "MULTI", "INCR a")).isEqualTo("+QUEUED");
 
-        story.node(follower).disk().failNextWrite();
+        // The store fails with the next batch, which waits for 200 ms. The leader has yet to answer then.
+        follower.machine().drive(0).store().failNext();
+        new StoryClient(story, process, client.shard).send("SET b 1");
+        story.run.runUntil(story.run.nowNanos() + Story.SECOND / 8);
+        story.run.fleet().cutOff(follower.id(), true, true);
 
-        assertThat(client.ask("EXEC")).startsWith("-UNCERTAIN");
+        assertThat(client.ask("EXEC")).startsWith("-UNCERTAIN").contains("this node has stopped");
     }
 
     /// A client at each shard, each of which watches a key of its own.
