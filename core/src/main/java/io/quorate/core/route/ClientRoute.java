@@ -318,12 +318,16 @@ final class ClientRoute implements Route {
     /// Puts refused requests to the front again, except those that would now be carried out of order.
     private void askAgain(Session session, List<Pending> refused) {
         long now = router.nowNanos();
+        boolean isWatchOver = false;
         for (Pending pending : refused.reversed()) {
             boolean isTransaction = pending.is(Watch.REQUIRED) && router.rules().hold(Rule.WATCH_ENDS_WITH_LEADER);
             if (isTransaction) {
                 router.happened(RouteEvent.WATCH_LOST);
                 finish(pending, WATCH_LOST);
-            } else if (session.isOvertaken(pending) || now >= pending.untilNanos && !hasMoved(pending)) {
+                isWatchOver = true;
+            } else if (session.isOvertaken(pending)
+                    || isWatchOver && pending.is(Watch.BEGINS)
+                    || now >= pending.untilNanos && !hasMoved(pending)) {
                 finish(pending, pending.refusal);
             } else {
                 router.happened(RouteEvent.ASKED_AGAIN);
