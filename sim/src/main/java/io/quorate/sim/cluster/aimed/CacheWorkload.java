@@ -45,6 +45,8 @@ public final class CacheWorkload implements ClusterWorkload {
     private final List<String> kept = new ArrayList<>();
 
     private final List<String> hashes = new ArrayList<>();
+    /// The writes of the last burst that have no reply yet.
+    private int waitingCount;
 
     /// @param turn chooses the policy
     public CacheWorkload(ClusterRun<NodeProcess> run, long turn) {
@@ -64,7 +66,7 @@ public final class CacheWorkload implements ClusterWorkload {
                 keep("beside-pages" + i, BoundedTable::setExpiring);
                 if (eviction.isVolatile()) keep(table.newKey(), BoundedTable::set);
             }
-            callers.repeat(400 * MILLI, _ -> write(1));
+            callers.repeat(400 * MILLI, _ -> probes.askAny(_ -> {}, BoundedTable.setExpiring(table.newKey())));
             callers.repeat(SECOND, _ -> {
                 if (!kept.isEmpty()) checkKept(chance.oneOf(kept));
             });
@@ -89,10 +91,6 @@ public final class CacheWorkload implements ClusterWorkload {
                 "EXISTS " + key);
     }
 
-    private void write(int count) {
-        for (int i = 0; i < count; i++) probes.askAny(_ -> {}, BoundedTable.setExpiring(table.newKey()));
-    }
-
     /// Writes more than the whole table holds, while one key is watched and two are held.
     private void press() {
         String key = table.newKey();
@@ -101,7 +99,13 @@ public final class CacheWorkload implements ClusterWorkload {
         probes.homeOf(hash)
                 .flatMap(home -> probes.keyApart("pages:", home))
                 .ifPresent(mate -> hold(List.of(hash, mate)));
-        run.after(200 * MILLI, () -> write(3 * KEYS_MAX / 2));
+        run.after(200 * MILLI, this::burst);
+    }
+
+    private void burst() {
+        waitingCount = 3 * KEYS_MAX / 2;
+        for (int i = waitingCount; i > 0; i--)
+            probes.askAny(_ -> waitingCount--, BoundedTable.setExpiring(table.newKey()));
     }
 
     /// The client is at the leader's shard, so that no broken link ends its watch.
@@ -165,6 +169,9 @@ public final class CacheWorkload implements ClusterWorkload {
         callers.awaitIdle();
         press();
         probes.pass(2 * SECOND);
+        // While writes wait for room, each shard may be a key ahead of the eviction.
+        if (waitingCount > 0 && !run.await(() -> waitingCount <= 0, PATIENCE_NANOS))
+            run.violate("a write to a cache has no reply in the calm");
         kept.forEach(this::checkKept);
         hashes.forEach(this::checkWhole);
         probes.pass(SECOND / 2);
