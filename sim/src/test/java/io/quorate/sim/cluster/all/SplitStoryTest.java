@@ -18,6 +18,7 @@ import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.workload.Replies;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
@@ -123,7 +124,8 @@ class SplitStoryTest {
                 .network()
                 .hold(it ->
                         it.from().equals(split.source.id()) && it.inControlPlane() instanceof ControlMessage.Reported);
-        split.source.running().node().replicas().replica(split.id(0).code()).handOver(split.third.id());
+        var replicas = split.source.running().node().replicas();
+        Objects.requireNonNull(replicas.replica(split.id(0).code())).handOver(split.third.id());
         assertThat(split.ask(split.source, "SET t:z new")).isEqualTo("+OK");
         split.lead(0, split.third);
         return client.ask("MULTI", "GET t:z", "EXEC");
