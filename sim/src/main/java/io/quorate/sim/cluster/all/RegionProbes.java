@@ -145,7 +145,7 @@ final class RegionProbes implements ClusterWorkload {
     /// A distant node gets its vote while the leader is never idle.
     private void addDistantVoter() {
         if (!probes.create("busy n=3 leader-region=eu survive=zone partition=one")) return;
-        callers.ask(callers.newClient(), _ -> {}, "TABLE", "ALTER", "busy", "n=4", "survive=any");
+        alterBusy();
         long untilNanos = run.nowNanos() + BUSY_NANOS_MAX;
         while (run.isClean() && probes.partitions("busy").getFirst().current().size() < 4) {
             if (run.nowNanos() > untilNanos)
@@ -153,6 +153,14 @@ final class RegionProbes implements ClusterWorkload {
             probes.any(its -> isIn("eu", its)).ifPresent(process -> probes.ask(process, _ -> {}, "INCR busy:count"));
             probes.pass(10 * MILLI);
         }
+    }
+
+    /// The asked node may not know yet that the table is open.
+    private void alterBusy() {
+        Consumer<Reply> again = reply -> {
+            if (Callers.isError(reply, "ERR table busy is OPENING")) run.after(100 * MILLI, this::alterBusy);
+        };
+        callers.ask(callers.newClient(), again, "TABLE", "ALTER", "busy", "n=4", "survive=any");
     }
 
     /// The only replica of a region leaves, with writes that have reached no other region.
