@@ -52,8 +52,6 @@ final class ClusterPorts {
     /// Most processors with which the connections to other nodes share the shard's thread.
     private static final int SHARED_PROCESSORS_MAX = 2;
 
-    private static final int WEIGHT = 1;
-
     /// The name of a node that is a cluster by itself, and was given none.
     private static final String ONLY_NAME = "n1";
 
@@ -215,7 +213,8 @@ final class ClusterPorts {
                     "name: not set (a node of a cluster needs a unique name; set it with --name)");
         }
         try {
-            return Description.ofThisProgram(name, addresses.own(), configuration.get(Keys.ZONE), WEIGHT)
+            return Description.ofThisProgram(
+                            name, addresses.own(), configuration.get(Keys.ZONE), configuration.count(Keys.WEIGHT))
                     .inRegion(configuration.get(Keys.REGION));
         } catch (IllegalArgumentException wrong) {
             throw new ConfigurationException(String.valueOf(wrong.getMessage()));

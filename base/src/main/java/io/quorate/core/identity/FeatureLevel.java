@@ -20,6 +20,7 @@ package io.quorate.core.identity;
 /// | 11 | the eighth | the additions whose constants below are 11 |
 /// | 12 | the ninth | [#ONE_REDIS] |
 /// | 13 | the ninth | [#GATHERING] |
+/// | 14 | the ninth | [#WEIGHTS] |
 ///
 /// Level 1 also adds tables without leaders, tables with `partition=one`, databases above 0, streams, hashes with
 /// deadlines of fields, and the shard number of a frame, the user of a forwarded request and the messages to
@@ -29,7 +30,7 @@ public final class FeatureLevel {
     public static final int FIRST = 0;
 
     /// The level of this program. Raised by one with the first addition once clusters may run with it.
-    public static final int NEWEST = 13;
+    public static final int NEWEST = 14;
 
     /// The level that a cluster needs for tables without leaders. The first such table raises the cluster to it.
     public static final int LEADERLESS = 1;
@@ -112,6 +113,10 @@ public final class FeatureLevel {
     /// Gathered keys, and tables by hash that begin whole. A new cluster has this level; `quorate upgrade finish`
     /// raises others.
     public static final int GATHERING = 13;
+
+    /// Weights change while nodes run, and may be 0. A new cluster has this level; `quorate upgrade finish` raises
+    /// others.
+    public static final int WEIGHTS = 14;
 
     /// The level from which a cluster stores an id with the rules of each new user. No cluster is raised for it.
     public static final int USER_IDS = 4;

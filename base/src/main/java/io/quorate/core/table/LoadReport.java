@@ -71,17 +71,50 @@ public record LoadReport(List<Led> led, List<Transfer> transfers, Hot hot, long 
         }
     }
 
+    /// Reads of many keys in a row, each of which has waited for the reply to the last one.
+    ///
+    /// @param connections those that have read so, each counted once
+    /// @param savedTrips the round trips that batches of [#BATCH_KEYS] would have saved
+    /// @param nanos the time that the saved round trips have taken
+    public record SerialReads(long connections, long keys, long savedTrips, long nanos) {
+        public static final SerialReads NONE = new SerialReads(0, 0, 0, 0);
+        public static final int BATCH_KEYS = 100;
+
+        public SerialReads plus(SerialReads more) {
+            return new SerialReads(
+                    connections + more.connections, keys + more.keys, savedTrips + more.savedTrips, nanos + more.nanos);
+        }
+
+        /// Not a part of [LoadReport#encode], which older programs read.
+        public void encode(ByteSink sink) {
+            LongStream.of(connections, keys, savedTrips, nanos).forEach(sink::putVarint);
+        }
+
+        public static SerialReads decode(ByteSource source) {
+            return new SerialReads(source.getVarint(), source.getVarint(), source.getVarint(), source.getVarint());
+        }
+    }
+
+    /// The same report with other serial reads.
+    public LoadReport with(SerialReads serial) {
+        return new LoadReport(led, transfers, new Hot(hot.all(), hot.keys(), serial), freeBytes);
+    }
+
     /// The most frequent keys of recent requests.
     ///
     /// @param all the requests for any key
     /// @param keys by a character for the database, followed by one for each byte of the key
-    public record Hot(Use all, SortedMap<String, Use> keys) {
+    public record Hot(Use all, SortedMap<String, Use> keys, SerialReads serial) {
         public static final Hot NONE = new Hot(Use.NONE, Collections.emptySortedMap());
+
+        public Hot(Use all, SortedMap<String, Use> keys) {
+            this(all, keys, SerialReads.NONE);
+        }
 
         public Hot plus(Hot more) {
             SortedMap<String, Use> sums = new TreeMap<>(keys);
             more.keys.forEach((key, use) -> sums.merge(key, use, Use::plus));
-            return new Hot(all.plus(more.all), sums);
+            return new Hot(all.plus(more.all), sums, serial.plus(more.serial));
         }
 
         /// The keys, the hottest first.
@@ -95,7 +128,7 @@ public record LoadReport(List<Led> led, List<Transfer> transfers, Hot hot, long 
         public Hot first(int count) {
             SortedMap<String, Use> first = new TreeMap<>();
             ranked().stream().limit(count).forEach(each -> first.put(each.getKey(), each.getValue()));
-            return new Hot(all, first);
+            return new Hot(all, first, serial);
         }
     }
 

@@ -3,10 +3,11 @@ package io.quorate.core.table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// The lines of `TABLE EXPLAIN` about partitions and skew: hash or range, and which remedy fits the measured load.
+/// The lines of `TABLE EXPLAIN` about partitions and load: hash or range, and which remedy fits what was measured.
 public final class SpreadAdvice {
     /// Share of a table's requests from which one key is hot, and one partition busy.
     private static final double HOT_SHARE = 0.1;
@@ -27,7 +28,22 @@ public final class SpreadAdvice {
         }
         if (setting.isCluster() && view.hot().all().sum() >= REQUESTS_MIN)
             lines.add("Measured, skew: " + skew(table, view));
+        LoadReport.SerialReads serial = view.hot().serial();
+        if (serial.keys() > 0) lines.add("Measured, round trips: " + roundTrips(serial));
         return lines;
+    }
+
+    private static String roundTrips(LoadReport.SerialReads serial) {
+        return String.format(
+                Locale.ROOT,
+                "in the last minute, %,d %s %,d keys one round trip at a time. If the keys are known beforehand,"
+                        + " MGET or a pipeline of %d keys would save %,d round trips, which took %,d ms.",
+                serial.connections(),
+                serial.connections() == 1 ? "connection has read" : "connections have read",
+                serial.keys(),
+                LoadReport.SerialReads.BATCH_KEYS,
+                serial.savedTrips(),
+                Math.ceilDiv(serial.nanos(), 1_000_000));
     }
 
     private static String division(Table table, long count) {

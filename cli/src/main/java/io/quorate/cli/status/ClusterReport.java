@@ -49,6 +49,7 @@ public record ClusterReport(
             String name,
             String zone,
             String state,
+            int weight,
             String condition,
             String clients,
             Optional<String> commit,
@@ -137,6 +138,7 @@ public record ClusterReport(
                                 .orElse("")
                         + said.getString("zone"),
                 said.getString("state"),
+                said.hasPath("weight") ? said.getInt("weight") : 1,
                 text(said, "condition").orElse("fit"),
                 text(said, "plain")
                         .filter(address -> !address.isEmpty())

@@ -29,7 +29,7 @@ public final class StatusReport {
                     member.name(),
                     member.clients(),
                     member.zone(),
-                    state(member.state()) + (member.condition().equals("fit") ? "" : ", " + member.condition()),
+                    state(member) + (member.condition().equals("fit") ? "" : ", " + member.condition()),
                     said.ledBy(member.name()),
                     lag(member.name()),
                     seen(member),
@@ -63,8 +63,9 @@ public final class StatusReport {
                 .toList();
     }
 
-    private static String state(String state) {
-        return state.equals("spare") ? "spare (no data)" : state;
+    private static String state(ClusterReport.Member member) {
+        String state = member.state().equals("spare") ? "spare (no data)" : member.state();
+        return member.weight() > 1 ? state + ", weight " + member.weight() : state;
     }
 
     /// The partitions that are moving or have yet to move.

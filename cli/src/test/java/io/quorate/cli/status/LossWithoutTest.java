@@ -17,6 +17,7 @@ class LossWithoutTest {
                         name,
                         "default",
                         "member",
+                        1,
                         "fit",
                         "127.0.0.1:1",
                         Optional.empty(),

@@ -20,6 +20,7 @@ import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -207,13 +208,7 @@ final class LoadSurvey implements PeerService {
         int kind = message.getByte();
         RequestId request = RequestId.decode(message);
         if (kind == ANSWER) {
-            calls.answered(
-                    from,
-                    request,
-                    new Answer(
-                            LoadReport.decode(message),
-                            getAlarms(message),
-                            message.remaining() > 0 ? UseReport.decode(message) : UseReport.NONE));
+            calls.answered(from, request, getAnswer(message));
             return;
         }
         LoadReport report = own.apply(message.getText());
@@ -233,7 +228,18 @@ final class LoadSurvey implements PeerService {
             request.encode(sink);
             report.encode(sink);
             putAlarms(ownAlarms.get(), sink);
-            if (uses != null) uses.encode(sink);
+            boolean hasSerialReads = report.hot().serial().keys() > 0;
+            if (uses != null || hasSerialReads)
+                Objects.requireNonNullElse(uses, UseReport.NONE).encode(sink);
+            if (hasSerialReads) report.hot().serial().encode(sink);
         });
+    }
+
+    private static Answer getAnswer(ByteSource message) {
+        LoadReport report = LoadReport.decode(message);
+        List<String> raised = getAlarms(message);
+        UseReport uses = message.remaining() > 0 ? UseReport.decode(message) : UseReport.NONE;
+        if (message.remaining() > 0) report = report.with(LoadReport.SerialReads.decode(message));
+        return new Answer(report, raised, uses);
     }
 }

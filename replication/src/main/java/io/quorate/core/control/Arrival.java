@@ -177,7 +177,13 @@ public final class Arrival {
             return;
         }
         long clusterId = random.nextLong(1, Long.MAX_VALUE);
-        Change.Formed formed = formed(clusterId, founders).beginningWith(known);
+        Change.Formed formed;
+        try {
+            formed = formed(clusterId, founders, level).beginningWith(known);
+        } catch (RefusedException shortage) {
+            refuse("no cluster was formed: " + shortage.reason());
+            return;
+        }
         Optional<Seed> seed = Optional.empty();
         if (restore.isPresent()) {
             String source = restore.get().source();
@@ -192,8 +198,16 @@ public final class Arrival {
         settle(new Standing.Belonging(clusterId, Optional.of(formed), List.of(), seed));
     }
 
-    private Change.Formed formed(long clusterId, List<Newcomer> founders) {
+    private Change.Formed formed(long clusterId, List<Newcomer> wished, int level) {
         Table usual = Preset.STRONG.table(TableName.DEFAULT).with(division);
+        FrontEnds.unlessEnoughRemain(wished, List.of(usual));
+        // The founder with the data becomes a front end later, as do those beside an older release.
+        List<Newcomer> founders = wished.stream()
+                .map(its -> level < FeatureLevel.WEIGHTS
+                                || tables.isPresent() && its.process().node().equals(standing.node())
+                        ? its.holdingData()
+                        : its)
+                .toList();
         if (tables.isEmpty()) return Founding.formed(clusterId, partitioning, founders, usual);
         SortedMap<String, Table> others = new TreeMap<>();
         for (Table table : tables.get()) others.put(table.name(), table);

@@ -2,6 +2,7 @@ package io.quorate.core.control;
 
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.GatherMode;
+import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.Spreading;
@@ -18,8 +19,10 @@ import java.util.TreeMap;
 /// It does not flap: it acts only on a clear difference that has lasted, only if a step narrows that difference, and
 /// leaves each partition alone for a while afterwards.
 public final class Balancer {
-    /// A node is too busy, or too full, at so many times the average.
-    private static final double TOLERANCE = 1.2;
+    /// A node is too busy, or too full, at so many times the average. Bytes vary less from round to round.
+    private static final double RATE_TOLERANCE = 1.2;
+
+    private static final double BYTES_TOLERANCE = 1.1;
 
     /// Differences below these are never worth a move: requests a second, and bytes.
     private static final int RATE_MIN = 200;
@@ -32,6 +35,7 @@ public final class Balancer {
     /// Rounds for which a leader stays once it has moved to its clients.
     private static final int FOLLOW_ROUNDS = 12;
 
+    /// Most changes of a round, unless the cluster has more nodes.
     private static final int STEPS_MAX = 64;
 
     /// The figures of a partition.
@@ -59,6 +63,11 @@ public final class Balancer {
     private Map<PartitionId, Load> lastLoads = new TreeMap<>();
     private long round;
 
+    /// The ring of `ringMembers`, cached because it is costly in a large cluster.
+    private Ring ring = new Ring(List.of(), Partitioning.DEFAULT);
+
+    private Members ringMembers = Members.NONE;
+
     /// The nodes that the last round has found too busy, and too full.
     private List<NodeId> wereBusy = List.of();
 
@@ -74,7 +83,8 @@ public final class Balancer {
     public List<Change> next(Metadata metadata, Map<PartitionId, Load> loads) {
         round++;
         pinnedRounds.values().removeIf(pinned -> round - pinned > REST_ROUNDS);
-        var ring = new Ring(metadata.members().takingPart(), metadata.partitioning());
+        if (!metadata.members().equals(ringMembers)) ring = Ring.of(metadata);
+        ringMembers = metadata.members();
         List<Placed> all = placed(metadata, ring, loads);
         List<Change> changes = new ArrayList<>();
         var busy = new Scale(metadata, all, true, rules.limit(rules.rate(RATE_MIN), 1));
@@ -170,7 +180,8 @@ public final class Balancer {
         }
 
         private boolean isAbove(NodeId node) {
-            return level(node, 0) > TOLERANCE * average && level(node, 0) - average > (double) differenceMin;
+            double tolerance = isOfLeaders ? RATE_TOLERANCE : BYTES_TOLERANCE;
+            return level(node, 0) > tolerance * average && level(node, 0) - average > (double) differenceMin;
         }
 
         /// Gives the lead of a whole table by hash, or of gathered keys, to the node that its clients use for the
@@ -199,7 +210,7 @@ public final class Balancer {
         void even(List<NodeId> wereAbove, Ring ring, List<Change> changes) {
             byNode.keySet().retainAll(wereAbove);
             for (Optional<NodeId> from = heaviest();
-                    from.isPresent() && changes.size() < STEPS_MAX;
+                    from.isPresent() && changes.size() < Math.max(STEPS_MAX, sums.size());
                     from = heaviest()) {
                 Optional<Change> step = relieve(from.get(), ring);
                 if (step.isPresent()) changes.add(step.get());
@@ -210,7 +221,9 @@ public final class Balancer {
         /// Gives away the largest partition that leaves its new node clearly below the present level of the old one.
         private Optional<Change> relieve(NodeId from, Ring ring) {
             List<NodeId> lightest = sums.keySet().stream()
-                    .sorted(Comparator.comparingDouble(node -> level(node, 0)))
+                    .map(node -> Map.entry(node, level(node, 0)))
+                    .sorted(Map.Entry.comparingByValue())
+                    .map(Map.Entry::getKey)
                     .toList();
             List<Placed> own = new ArrayList<>(byNode.getOrDefault(from, List.of()));
             own.sort(Comparator.comparingLong(this::sizeOf).reversed());
@@ -236,6 +249,8 @@ public final class Balancer {
             List<NodeId> nodes = partition.nodes().stream()
                     .map(node -> node.equals(from) ? to : node.equals(to) ? from : node)
                     .toList();
+            // The ring would refuse that, too, but only after much work.
+            if (!Redundancy.of(nodes, members).covers(Redundancy.of(partition.nodes(), members))) return List.of();
             Placement placement = partition.placement();
             int number = partition.id().number();
             for (List<NodeId> pins : List.of(nodes.subList(0, 1), nodes)) {

@@ -83,7 +83,20 @@ public sealed interface Change extends Versioned {
     }
 
     /// A node that is new to the cluster introduces itself.
-    record Joined(Newcomer newcomer) implements Change {}
+    record Joined(Newcomer newcomer) implements Change {
+        @Override
+        public int levelNeeded() {
+            return newcomer.isFrontEnd() ? FeatureLevel.WEIGHTS : FeatureLevel.FIRST;
+        }
+    }
+
+    /// A node has another weight from now on. With 0 it is a front end.
+    record Weighed(NodeId node, int weight) implements Change {
+        @Override
+        public int levelNeeded() {
+            return FeatureLevel.WEIGHTS;
+        }
+    }
 
     /// A node has restarted, perhaps with another address or weight.
     record Started(Newcomer newcomer) implements Change {}

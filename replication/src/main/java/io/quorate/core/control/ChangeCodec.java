@@ -66,6 +66,7 @@ public final class ChangeCodec {
     private static final int GATHER_MODE_SET = 50;
     private static final int GATHERED = 51;
     private static final int PLACEMENT_SPREAD = 52;
+    private static final int WEIGHED = 53;
 
     private ChangeCodec() {}
 
@@ -102,6 +103,10 @@ public final class ChangeCodec {
             case Change.Started started -> {
                 sink.putByte(STARTED);
                 started.newcomer().encode(sink);
+            }
+            case Change.Weighed weighed -> {
+                node(WEIGHED, weighed.node(), sink);
+                sink.putVarint(weighed.weight());
             }
             case Change.Admitted admitted -> node(ADMITTED, admitted.node(), sink);
             case Change.Replaced replaced -> {
@@ -410,6 +415,7 @@ public final class ChangeCodec {
                         source.getVarint(),
                         ReplicaSet.decode(source),
                         kind == SEATS_CHANGED ? List.of() : Fields.list(source, NodeId.BYTES, NodeId::decode));
+            case WEIGHED -> new Change.Weighed(NodeId.decode(source), Fields.smallNumber(source));
             case MARKED -> new Change.Marked(NodeId.decode(source), source.getOneOf(Condition.values()));
             case SUBSTITUTED -> new Change.Substituted(NodeId.decode(source), NodeId.decode(source));
             case REBORN -> new Change.Reborn(Newcomer.decode(source), NodeId.decode(source));

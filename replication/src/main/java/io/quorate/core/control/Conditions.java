@@ -27,12 +27,15 @@ final class Conditions {
         slowness.observe(nowNanos, members, delays);
         boolean mayRepair = repairAfterNanos > 0
                 && !(areManySilent(members, trust::isFailed) && rules.hold(Rule.MANY_SILENT_HOLD_REPAIR));
-        for (Member member : members.takingPart()) {
+        for (Member member : members.byId().values()) {
+            // A front end may die before it has handed its replicas over.
+            if (!member.is(Member.State.MEMBER)) continue;
             NodeId id = member.id();
             boolean isDue = mayRepair && trust.isFailed(id) && trust.silentNanos(id) >= repairAfterNanos;
             Condition next = isDue ? whenSilent(member) : whenHeard(member, members);
             if (next != member.condition()) return List.of(new Change.Marked(id, next));
-            Optional<Member> spare = isDue && member.isDead() ? spareFor(member, members) : Optional.empty();
+            Optional<Member> spare =
+                    isDue && member.isDead() && member.takesPart() ? spareFor(member, members) : Optional.empty();
             if (spare.isPresent())
                 return List.of(new Change.Substituted(id, spare.get().id()));
         }
@@ -66,7 +69,7 @@ final class Conditions {
         NodeId id = member.id();
         return switch (member.condition()) {
             case FIT -> slowness.isSlow(id) && mayLoseLeads(members) ? Condition.SLOW : Condition.FIT;
-            case SLOW -> slowness.hasRecovered(id) ? Condition.FIT : Condition.SLOW;
+            case SLOW -> member.isFrontEnd() || slowness.hasRecovered(id) ? Condition.FIT : Condition.SLOW;
             case DEAD, REPLACED -> trust.isProven(id) ? Condition.FIT : member.condition();
             case MAINTENANCE, DAMAGED -> member.condition();
         };

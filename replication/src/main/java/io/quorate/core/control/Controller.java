@@ -120,6 +120,14 @@ public final class Controller {
         /// Partitions that serve, and for which nothing was decided yet.
         private final SortedMap<PartitionId, PartitionReport> quiet = new TreeMap<>();
 
+        /// The limits for this cluster's number of nodes.
+        private final int changesMax;
+
+        private final int handOversMax;
+
+        /// The number of new replicas that each node sends or receives.
+        private final Map<NodeId, Integer> copyCounts = new TreeMap<>();
+
         private int changingCount;
 
         /// Number of changing partitions that had all their replicas when this decision began.
@@ -132,6 +140,9 @@ public final class Controller {
             this.nowNanos = nowNanos;
             this.metadata = metadata;
             this.seen = seen;
+            int nodeCount = metadata.members().takingPart().size();
+            changesMax = config.setChangesAmong(nodeCount);
+            handOversMax = config.handOversAmong(nodeCount);
             choice = new LeaderChoice(metadata, trust);
             failover = new Failover(metadata, config, trust, reigns, choice, nowNanos);
             setChange = new SetChange(metadata, trust, choice, rules);
@@ -146,14 +157,14 @@ public final class Controller {
                     .forEach(partition -> follow(
                             partition,
                             state(partition),
-                            added -> followCount < FILLING_TIMES * config.setChangesMax() && hasRoom.test(added)));
+                            added -> followCount < FILLING_TIMES * changesMax && hasRoom.test(added)));
             addMissing(hasRoom);
             // Removals come before additions; otherwise a full cluster would hold an extra copy of everything for a
             // long time.
             List.copyOf(quiet.keySet()).forEach(this::remove);
-            for (PartitionId partition : byNeed()) if (changingCount < config.setChangesMax()) add(partition, hasRoom);
-            // A node that stops may be the controller, whose end would leave requests parked in a hand-over.
-            if (seen.suspected().containsAll(seen.stopping())) quiet.keySet().forEach(this::handOver);
+            for (PartitionId partition : byNeed())
+                if (changingCount < changesMax) add(partition, config.setChangesMax(), hasRoom);
+            if (mayHandOver()) quiet.keySet().forEach(this::handOver);
             membership();
             placements();
             leaderless();
@@ -169,7 +180,7 @@ public final class Controller {
                             choice.living(state(partition).established()).size()))
                     .toList();
             for (PartitionId partition : lacking)
-                if (changingCount - movingCount < config.setChangesMax()) add(partition, hasRoom);
+                if (changingCount - movingCount < changesMax) add(partition, 2 * config.setChangesMax(), hasRoom);
         }
 
         /// The quiet partitions, those with the fewest living replicas first.
@@ -189,6 +200,7 @@ public final class Controller {
                 return;
             }
             if (state.isChanging()) changingCount++;
+            state.learner().ifPresent(learner -> countCopy(state.leader().map(ProcessId::node), learner));
             if (state.isChanging() && !lacksCopies(partition)) movingCount++;
             if (failover.isNeeded(partition, state) || rules.strikes(Fault.NEEDLESS_FAILOVER)) {
                 failover.next(
@@ -240,7 +252,7 @@ public final class Controller {
             Placement placement = placement(partition);
             boolean isFollowed = !state.followers().isEmpty()
                     || !placement.of().regions().followers().isEmpty();
-            if (!isFollowed || changes.size() >= HURRY * config.setChangesMax()) return;
+            if (!isFollowed || changes.size() >= HURRY * changesMax) return;
             setChange
                     .following(
                             partition, state, ring.followers(placement, partition.number()), wanted(partition), hasRoom)
@@ -251,19 +263,64 @@ public final class Controller {
         }
 
         private void remove(PartitionId partition) {
-            if (changingCount >= config.setChangesMax()) return;
+            if (changingCount >= changesMax) return;
             begin(partition, setChange.removal(partition, state(partition), report(partition), wanted(partition)));
         }
 
-        private void add(PartitionId partition, Predicate<Change.LearnerAdded> hasRoom) {
-            begin(
-                    partition,
-                    setChange
-                            .addition(partition, state(partition), report(partition), wanted(partition))
-                            .filter(change -> change instanceof Change.LearnerAdded added && hasRoom.test(added)));
+        /// @param copiesMax the copies from which on a node takes part in no further one
+        private void add(PartitionId partition, int copiesMax, Predicate<Change.LearnerAdded> hasRoom) {
+            PartitionState state = state(partition);
+            NodeId leader = state.leader().orElseThrow().node();
+            Optional<Change.LearnerAdded> due = setChange
+                    .addition(partition, state, report(partition), wanted(partition))
+                    .filter(its -> copiesOf(its.node()) < copiesMax);
+            Optional<NodeId> sender = due.flatMap(_ -> otherSender(partition, state, leader));
+            if (sender.isPresent()) {
+                handOvers.add(new Decisions.HandOver(partition, state.epoch(), sender.get()));
+                countCopy(sender, due.orElseThrow().node());
+                quiet.remove(partition);
+                return;
+            }
+
+            Optional<Change.LearnerAdded> added = due.filter(its -> copiesOf(leader) < copiesMax && hasRoom.test(its));
+            added.ifPresent(its -> countCopy(Optional.of(leader), its.node()));
+            begin(partition, added);
         }
 
-        private void begin(PartitionId partition, Optional<Change> change) {
+        /// A replica that should lead during a repair, because it has fewer copies to send than the leader.
+        /// In a large cluster a dead node has shared its partitions with few others, and those led by one of
+        /// them would wait in line. The lead returns once the set is complete.
+        private Optional<NodeId> otherSender(PartitionId partition, PartitionState state, NodeId leader) {
+            boolean isLarge = changesMax > config.setChangesMax();
+            List<NodeId> living = choice.living(state.current());
+            if (!isLarge || living.size() == state.current().size() || !mayHandOver()) return Optional.empty();
+            return living.stream()
+                    .filter(node -> copiesOf(node) < copiesOf(leader) && choice.isFit(node) && trust.isProven(node))
+                    .filter(node -> report(partition).caughtUp().contains(node)
+                            && wanted(partition).contains(node))
+                    .filter(node -> regionOf(node).equals(regionOf(leader)))
+                    .min(Comparator.comparingInt(this::copiesOf));
+        }
+
+        /// A node that stops may be the controller, whose end would leave requests parked in a hand-over.
+        private boolean mayHandOver() {
+            return seen.suspected().containsAll(seen.stopping());
+        }
+
+        private String regionOf(NodeId node) {
+            return metadata.members().find(node).orElseThrow().description().region();
+        }
+
+        private int copiesOf(NodeId node) {
+            return copyCounts.getOrDefault(node, 0);
+        }
+
+        private void countCopy(Optional<NodeId> sender, NodeId learner) {
+            copyCounts.merge(learner, 1, Integer::sum);
+            sender.ifPresent(node -> copyCounts.merge(node, 1, Integer::sum));
+        }
+
+        private void begin(PartitionId partition, Optional<? extends Change> change) {
             if (change.isEmpty()) return;
             if (isPrepared(partition, state(partition), report(partition), change.get())) changes.add(change.get());
             changingCount++;
@@ -274,7 +331,7 @@ public final class Controller {
             PartitionState state = state(partition);
             NodeId leader = state.leader().orElseThrow().node();
             boolean isFit = choice.isFit(leader) || !rules.hold(Rule.UNFIT_NODE_HANDS_OVER);
-            if (leavingCount >= config.handOversMax() * (isFit ? 1 : HURRY) || state.isChanging()) return;
+            if (leavingCount >= handOversMax * (isFit ? 1 : HURRY) || state.isChanging()) return;
             boolean stays = wanted(partition).contains(leader);
             (stays && isFit ? better(partition, state, leader) : other(partition, state))
                     .filter(node -> !node.equals(leader) && (!stays || choice.isFit(node)))
@@ -342,21 +399,21 @@ public final class Controller {
         /// Adds a placement once all its partitions can serve. The buckets of a range table get their leaders in turn,
         /// because each bucket takes an equal part of the writes.
         private void add(PlacementClass needed) {
-            List<Member> members = livingMembers();
+            List<NodeId> members = metadata.members().inTurns().stream()
+                    .filter(choice::isLiving)
+                    .toList();
             if (members.isEmpty()
                     || needed.isRanged() && changes.stream().anyMatch(Change.PlacementAdded.class::isInstance)) return;
             int id = metadata.placements().nextId(needed);
             int count = Placement.bornCount(needed, metadata.placements().initial(metadata.partitioning()));
-            var anywhere = PartitionState.born(
-                    0, ReplicaSet.of(List.of(members.getFirst().id())));
+            var anywhere = PartitionState.born(0, ReplicaSet.of(List.of(members.getFirst())));
             var placement = new Placement(id, needed, Collections.nCopies(count, anywhere));
             StandIns standIns = standIns();
             List<ReplicaSet> sets = new ArrayList<>();
             List<Change> pins = new ArrayList<>();
             for (int number = 0; number < count; number++) {
                 if (needed.isRanged()) {
-                    List<NodeId> first =
-                            List.of(members.get((id + number) % members.size()).id());
+                    List<NodeId> first = List.of(members.get((id + number) % members.size()));
                     placement = placement.with(
                             number, placement.spans().shares().get(number).pinnedTo(first));
                     pins.add(new Change.Pinned(new PartitionId(id, number), first));

@@ -9,8 +9,9 @@ import java.time.Duration;
 /// @param takeOverNanos how long a leader may take to serve after it was given its epoch, until it is replaced
 /// @param steadyAfterNanos how long a node that fails repeatedly must run without trouble until it is trusted again;
 ///     after a single failure or a restart [#calmAfterNanos()] is enough
-/// @param setChangesMax most partitions whose replica sets change at the same time, in the whole cluster
-/// @param handOversMax most leaders that are asked to hand over at the same time, in the whole cluster
+/// @param setChangesMax most partitions whose replica sets change at the same time, for every nine nodes; also the
+///     most copies that one node sends and receives
+/// @param handOversMax most leaders that are asked to hand over at the same time, for every nine nodes
 /// @param level the [FeatureLevel] to which the cluster is raised once all its nodes know it
 public record ControllerConfig(
         long failAfterNanos,
@@ -39,6 +40,19 @@ public record ControllerConfig(
     /// Gives 40 s for the default of ten minutes. So a minute after a restart of all nodes, leaders are where they
     /// should be, and a node that does not stay up for 40 s is given nothing.
     private static final int STEADY_PARTS = 15;
+
+    /// With the default of eight changes, all other nodes of such a group can send a copy when one of them has died.
+    private static final int GROUP_NODES = 9;
+
+    /// Most replica sets that change at the same time in a whole cluster.
+    public int setChangesAmong(int nodeCount) {
+        return setChangesMax * Math.max(1, Math.ceilDiv(nodeCount, GROUP_NODES));
+    }
+
+    /// Most hand-overs at the same time in a whole cluster.
+    int handOversAmong(int nodeCount) {
+        return handOversMax * Math.max(1, Math.ceilDiv(nodeCount, GROUP_NODES));
+    }
 
     /// How long a node must run without trouble before anything is moved to it that could stay where it is.
     long calmAfterNanos() {

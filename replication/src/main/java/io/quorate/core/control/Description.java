@@ -16,7 +16,8 @@ import java.util.Optional;
 /// @param addresses the node's [Addresses], its [#level()], [#region()], [#shardCount()] and [#commit()]: 1 to 9
 ///     entries of up to 255 bytes
 /// @param zone failure domain of the node, up to 64 characters; the empty name is a zone like any other
-/// @param weight relative capacity, 1 to 16: the node receives this many times the data of a node of weight 1
+/// @param weight relative capacity, 0 to 16: the node receives this many times the data of a node of weight 1. Only
+///     programs of [FeatureLevel#WEIGHTS] read 0
 public record Description(String name, List<String> addresses, String zone, int weight) {
     /// The largest ratio that the ring can represent with 64 partitions.
     public static final int WEIGHT_MAX = 16;
@@ -64,15 +65,20 @@ public record Description(String name, List<String> addresses, String zone, int 
             throw new IllegalArgumentException("node " + name + ": a zone of " + zone.length()
                     + " characters (must be up to " + NAME_CHARS_MAX + ")");
         }
-        if (weight < 1 || weight > WEIGHT_MAX) {
+        if (weight < 0 || weight > WEIGHT_MAX) {
             throw new IllegalArgumentException(
-                    "node " + name + ": weight " + weight + " (must be 1 to " + WEIGHT_MAX + ")");
+                    "node " + name + ": weight " + weight + " (must be 0 to " + WEIGHT_MAX + ")");
         }
     }
 
     /// The description of a node that runs this program.
     public static Description ofThisProgram(String name, Addresses addresses, String zone, int weight) {
         return new Description(name, addresses.entries(), zone, weight).at(FeatureLevel.NEWEST);
+    }
+
+    /// The same description with another weight.
+    public Description weighing(int other) {
+        return new Description(name, addresses, zone, other);
     }
 
     /// The same description with another level.

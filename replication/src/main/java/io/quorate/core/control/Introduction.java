@@ -18,6 +18,9 @@ public record Introduction(Newcomer newcomer, List<String> list, State state, St
     /// Prefix of the backup's entry in the encoded list. Older programs so see another list, and form no cluster.
     private static final String RESTORE = "restore=";
 
+    /// Last entry in the encoded list of a front end, whose weight older programs could not read.
+    private static final String FRONT_END = "weight=0";
+
     private static final int EMPTY = 1;
     private static final int SETTLED = 2;
     private static final int ALONE = 3;
@@ -90,9 +93,10 @@ public record Introduction(Newcomer newcomer, List<String> list, State state, St
 
     /// Appends the encoded introduction to a sink.
     public void encode(ByteSink sink) {
-        newcomer.encode(sink);
+        newcomer.holdingData().encode(sink);
         List<String> entries = new ArrayList<>(list);
         if (!restore.isEmpty()) entries.add(RESTORE + restore);
+        if (newcomer.isFrontEnd()) entries.add(FRONT_END);
         Fields.put(sink, entries, (name, to) -> to.putText(name));
         switch (state) {
             case State.Empty empty -> {
@@ -117,6 +121,7 @@ public record Introduction(Newcomer newcomer, List<String> list, State state, St
         try {
             Newcomer newcomer = Newcomer.decode(source);
             List<String> list = new ArrayList<>(Fields.list(source, 1, ByteSource::getText));
+            if (list.remove(FRONT_END)) newcomer = newcomer.weighing(0);
             boolean restores = !list.isEmpty() && list.getLast().startsWith(RESTORE);
             String restore = restores ? list.removeLast().substring(RESTORE.length()) : "";
             return new Introduction(newcomer, list, state(source), restore);

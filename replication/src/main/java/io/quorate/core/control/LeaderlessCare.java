@@ -76,7 +76,7 @@ final class LeaderlessCare {
     /// The replicas that are to leave because their nodes are dead, or have given up their folders.
     private List<NodeId> deadOf(Seating seating, ReplicaSet wanted) {
         return Seating.nodes(seating.current()).stream()
-                .filter(node -> metadata.members().takesPart(node)
+                .filter(node -> metadata.members().isMember(node)
                         ? metadata.members().conditionOf(node).isDead()
                         : metadata.members().conditionOf(node) == Condition.DAMAGED)
                 .filter(node -> !wanted.contains(node) && !choice.isLiving(node))

@@ -5,6 +5,7 @@ import io.quorate.core.identity.ProcessId;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeSet;
 
 /// A node, as recorded in the cluster's metadata.
@@ -23,7 +24,7 @@ public record Member(
         /// The node has introduced itself. It is given nothing until an operator gives it a share of the data,
         /// or the place of another node.
         SPARE,
-        /// The node has a share of the data.
+        /// The node has a share of the data, unless its weight is 0.
         MEMBER,
         /// The node's replicas are moving to other nodes; then it is removed.
         LEAVING,
@@ -48,6 +49,21 @@ public record Member(
 
     public boolean is(State asked) {
         return state == asked;
+    }
+
+    /// True if the node may be given replicas and a vote.
+    public boolean takesPart() {
+        return is(State.MEMBER) && description.weight() > 0;
+    }
+
+    /// True for a member that only serves clients. It may still have replicas to hand over.
+    public boolean isFrontEnd() {
+        return is(State.MEMBER) && description.weight() == 0;
+    }
+
+    /// The state as operators see it.
+    public String stateName() {
+        return isFrontEnd() ? "front-end" : state.name().toLowerCase(Locale.ROOT);
     }
 
     Member with(State next, List<Integer> itsSeats) {

@@ -16,6 +16,7 @@ import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -67,10 +68,10 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
         return spares;
     }
 
-    /// The nodes that may stay silent without harm: spares, and dead members.
+    /// The nodes that may stay silent without harm: spares, front ends, and dead members.
     public SortedSet<NodeId> dispensable() {
         SortedSet<NodeId> nodes = spares();
-        for (Member member : byId.values()) if (member.isDead()) nodes.add(member.id());
+        for (Member member : byId.values()) if (member.isDead() || member.isFrontEnd()) nodes.add(member.id());
         return nodes;
     }
 
@@ -89,10 +90,28 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
         return Optional.ofNullable(byId.get(id));
     }
 
-    /// The nodes with a share of the data, in the order of their identities; without spare, leaving and removed
-    /// nodes.
+    /// The nodes with a share of the data, in the order of their identities; without front ends, and without
+    /// spare, leaving and removed nodes.
     public List<Member> takingPart() {
-        return byId.values().stream().filter(member -> member.is(MEMBER)).toList();
+        return byId.values().stream().filter(Member::takesPart).toList();
+    }
+
+    /// The nodes that take part, in an order that deals leads by weight: each comes in as many rounds as it weighs.
+    public List<NodeId> inTurns() {
+        List<Member> all = takingPart();
+        List<NodeId> turns = new ArrayList<>();
+        for (int round = 0; round < Description.WEIGHT_MAX; round++) {
+            for (Member member : all) if (member.description().weight() > round) turns.add(member.id());
+        }
+        return turns;
+    }
+
+    /// The number of equal parts into which the data must be divided, so that the lightest node gets one.
+    public int shareCount() {
+        IntSummaryStatistics weights = takingPart().stream()
+                .mapToInt(member -> member.description().weight())
+                .summaryStatistics();
+        return (int) Math.ceilDiv(weights.getSum(), weights.getMin());
     }
 
     /// The [io.quorate.core.identity.FeatureLevel] that all nodes know, except for removed ones.
@@ -118,7 +137,9 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
         else unless(known == null, "node " + process.node() + " has joined already");
         unlessNamed(description.name(), process.node());
         List<Integer> seats = state == MEMBER ? seats(List.of(), description.weight()) : List.of();
-        return with(new Member(process.node(), description, process.start(), state, seats));
+        // A front end takes nothing from others, so it waits for no operator.
+        Member.State first = newcomer.isFrontEnd() ? MEMBER : state;
+        return with(new Member(process.node(), description, process.start(), first, seats));
     }
 
     Members started(Newcomer newcomer, Rules rules) {
@@ -132,6 +153,23 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
         unlessNamed(description.name(), member.id());
         List<Integer> seats = member.is(MEMBER) ? seats(member.seats(), description.weight()) : member.seats();
         return with(new Member(member.id(), description, process.start(), member.state(), seats, member.condition()));
+    }
+
+    /// Gives a node more seats or fewer. It keeps its first ones, so data moves only to it or from it.
+    Members weighed(NodeId id, int weight) {
+        Member member = known(id);
+        unless(member.is(MEMBER) || member.is(SPARE), "node " + id + " is " + member.state() + " and has no weight");
+        unless(weight >= 0 && weight <= Description.WEIGHT_MAX, "weight " + weight);
+        unless(weight != member.description().weight(), "node " + id + " has the weight " + weight + " already");
+        unless(weight > 0 || !isLast(member), "node " + id + " is the last member: there is nowhere to move its data");
+        Member.State state = weight == 0 ? MEMBER : member.state();
+        List<Integer> seats = state == MEMBER ? seats(member.seats(), weight) : List.of();
+        return with(new Member(
+                id, member.description().weighing(weight), member.start(), state, seats, member.condition()));
+    }
+
+    private boolean isLast(Member member) {
+        return member.takesPart() && takingPart().size() == 1;
     }
 
     Members admitted(NodeId id) {
@@ -148,7 +186,7 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
         Member old = known(id);
         Member successor = known(by);
         unless(old.is(MEMBER) || old.is(LEAVING), "node " + id + " is " + old.state() + " and has no place to take");
-        unless(!old.seats().isEmpty(), "node " + id + " is being replaced already");
+        unless(!old.seats().isEmpty() || old.isFrontEnd(), "node " + id + " is being replaced already");
         unless(
                 successor.is(SPARE),
                 "node " + by + " is " + successor.state() + ", not spare: it has a place of its own");
@@ -186,7 +224,7 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
         Member renamed = new Member(
                 former, old.description().ofDamaged(former), old.start(), old.state(), old.seats(), Condition.DAMAGED);
         Members both = with(renamed).joined(newcomer, SPARE, rules);
-        return old.is(MEMBER)
+        return old.is(MEMBER) && !newcomer.isFrontEnd()
                 ? both.replaced(former, newcomer.process().node())
                 : both.with(renamed.with(LEAVING, old.seats()));
     }
@@ -203,9 +241,7 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
     Members leaving(NodeId id) {
         Member member = known(id);
         unless(member.is(MEMBER) || member.is(SPARE), "node " + id + " is " + member.state() + " and cannot leave");
-        unless(
-                member.is(SPARE) || takingPart().size() > 1,
-                "node " + id + " is the last member: there is nowhere to move its data");
+        unless(!isLast(member), "node " + id + " is the last member: there is nowhere to move its data");
         return with(member.with(LEAVING, member.seats()));
     }
 
@@ -220,6 +256,11 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
 
     /// True if a node may be given replicas.
     public boolean takesPart(NodeId id) {
+        return find(id).filter(Member::takesPart).isPresent();
+    }
+
+    /// True if a node takes part, or is a front end.
+    public boolean isMember(NodeId id) {
         return find(id).filter(member -> member.is(MEMBER)).isPresent();
     }
 
@@ -227,6 +268,7 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
     void unlessTakesPart(NodeId id) {
         Member member = known(id);
         unless(member.is(MEMBER), "node " + id + " is " + member.state() + " and is given no replicas");
+        unless(member.takesPart(), "node " + id + " is a front end, and is given no replicas");
     }
 
     private Member known(NodeId id) {

@@ -99,6 +99,7 @@ public record Metadata(
                 unlessOutdated(started.newcomer());
                 yield with(members.started(started.newcomer(), rules));
             }
+            case Change.Weighed weighed -> with(members.weighed(weighed.node(), weighed.weight()));
             case Change.Admitted admitted -> with(members.admitted(admitted.node()));
             case Change.Replaced replaced -> with(members.replaced(replaced.node(), replaced.by()));
             case Change.Leaving leaving -> with(members.leaving(leaving.node()));
@@ -243,7 +244,7 @@ public record Metadata(
                 index + 1,
                 newId,
                 partitioning,
-                Members.NONE.joined(founder, Member.State.MEMBER, Rules.ALL),
+                Members.NONE.joined(founder.holdingData(), Member.State.MEMBER, Rules.ALL),
                 tables,
                 placements.on((_, _) -> alone),
                 leaderless.on((_, _) -> alone),
@@ -320,7 +321,7 @@ public record Metadata(
                 ? Math.min(founders.level(), FeatureLevel.SHARDS)
                 : Math.min(founders.level(), FeatureLevel.LIBRARIES);
         if (founders.level() >= FeatureLevel.ONE_REDIS) {
-            known = Math.min(founders.level(), FeatureLevel.GATHERING);
+            known = Math.min(founders.level(), FeatureLevel.WEIGHTS);
             founders = founders.ordering(PipelineOrder.CONNECTION);
         }
         int shardCount = known < FeatureLevel.SHARDS

@@ -14,6 +14,21 @@ public record Newcomer(ProcessId process, Description description) {
         return new Newcomer(process, description.running(shardCount));
     }
 
+    /// The same process with another weight.
+    public Newcomer weighing(int weight) {
+        return new Newcomer(process, description.weighing(weight));
+    }
+
+    /// True if the node is to hold no data.
+    public boolean isFrontEnd() {
+        return description.weight() == 0;
+    }
+
+    /// The same process with a weight of at least 1.
+    public Newcomer holdingData() {
+        return isFrontEnd() ? weighing(1) : this;
+    }
+
     void encode(ByteSink sink) {
         process.encode(sink);
         description.encode(sink);

@@ -106,7 +106,7 @@ public record Outage(Metadata metadata, Predicate<NodeId> isAlive) {
     String waysOut(Collection<NodeId> silent) {
         String start = "Start " + names(silent) + ". If that is impossible, ";
         List<Member> members = metadata.members().byId().values().stream()
-                .filter(member -> member.is(Member.State.MEMBER) || member.is(Member.State.LEAVING))
+                .filter(member -> member.takesPart() || member.is(Member.State.LEAVING))
                 .filter(member -> !member.isDead())
                 .toList();
         if (2 * members.stream().map(Member::id).filter(isAlive).count() <= members.size()) {

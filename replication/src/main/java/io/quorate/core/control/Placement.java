@@ -64,9 +64,9 @@ public record Placement(int id, PlacementClass of, List<PartitionState> partitio
         long weight = figures.bytes() + Spreading.KEY_WEIGHT * figures.keyCount();
         if (weight <= rules.size(Spreading.SHARED_WEIGHT)) return Optional.empty();
         if (weight > rules.size(Spreading.LARGE_WEIGHT)) return Optional.of(Spreading.BY_SIZE);
-        int count = members.takingPart().size();
         return Optional.of(Spreading.FOR_NODES)
-                .filter(_ -> count > of.n() && span.slotCount() * count > HashSlot.COUNT);
+                .filter(_ -> members.takingPart().size() > of.n()
+                        && span.slotCount() * members.shareCount() > HashSlot.COUNT);
     }
 
     /// The same placement with one more partition, which owns nothing yet.

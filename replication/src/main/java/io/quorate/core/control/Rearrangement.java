@@ -6,6 +6,7 @@ import io.quorate.core.partition.GatherMode;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.PlacementClass;
+import io.quorate.core.table.Table;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -48,6 +49,9 @@ public sealed interface Rearrangement {
     /// A node hands its leads over, and is not repaired while it is silent; or that ends.
     record Maintain(String node, boolean isOn) implements Rearrangement {}
 
+    /// A node gets a larger or smaller share of data and leads; with 0, none.
+    record Weigh(NodeId node, int weight) implements Rearrangement {}
+
     /// Sets the silence after which a member is dead; 0 for never.
     record RepairAfter(long millis) implements Rearrangement {}
 
@@ -83,6 +87,7 @@ public sealed interface Rearrangement {
                 case Rewind(long millis) -> rewind(metadata, new Change.TimeRewound(millis), isAlive);
                 case FinishUpgrade _ -> finishUpgrade(metadata, isAlive);
                 case Maintain(String node, boolean isOn) -> maintain(metadata, named(metadata, node), isOn);
+                case Weigh(NodeId node, int weight) -> weigh(metadata, node, weight, isAlive);
                 case RepairAfter(long millis) -> repairAfter(metadata, millis);
                 case OrderPipelines(PipelineOrder order) -> orderPipelines(metadata, order);
                 case Gather(GatherMode mode) -> gather(metadata, mode);
@@ -123,6 +128,24 @@ public sealed interface Rearrangement {
         var change = new Change.Marked(member.id(), isOn ? Condition.MAINTENANCE : Condition.FIT);
         after(metadata, change);
         return new Answer.Make(change, words);
+    }
+
+    private static Answer weigh(Metadata metadata, NodeId node, int weight, Predicate<NodeId> isAlive) {
+        Member member = metadata.members()
+                .find(node)
+                .orElseThrow(() -> new RefusedException("this node has not joined its cluster yet"));
+        if (member.description().weight() == weight) return new Answer.Begun("OK");
+        unlessRaised(metadata, FeatureLevel.WEIGHTS);
+        var change = new Change.Weighed(node, weight);
+        Metadata after = after(metadata, change);
+        if (weight == 0 && member.takesPart()) {
+            List<Table> tables = metadata.tables().byName().values().stream()
+                    .map(TableEntry::table)
+                    .toList();
+            FrontEnds.unlessEnoughRemain(metadata.members(), after.members(), tables);
+            unlessMajoritiesLive(metadata, after, isAlive);
+        }
+        return new Answer.Make(change, "OK");
     }
 
     private static Answer repairAfter(Metadata metadata, long millis) {
@@ -183,6 +206,8 @@ public sealed interface Rearrangement {
 
     private static Answer add(Metadata metadata, Member member) {
         String name = member.description().name();
+        if (member.isFrontEnd())
+            return new Answer.Begun(name + " is a front end, and gets no data until it is given a weight");
         if (member.is(Member.State.MEMBER)) return new Answer.Begun(name + " has a share of the data");
         var change = new Change.Admitted(member.id());
         Metadata after = after(metadata, change);
@@ -196,7 +221,7 @@ public sealed interface Rearrangement {
     private static Answer replace(Metadata metadata, Member old, Member by, Predicate<NodeId> isAlive) {
         String words = by.description().name() + " takes the place of "
                 + old.description().name();
-        if (old.condition() == Condition.REPLACED && by.is(Member.State.MEMBER)) return remove(metadata, old, isAlive);
+        if (old.condition() == Condition.REPLACED && by.takesPart()) return remove(metadata, old, isAlive);
         if (isReplaced(old, by)) return begun(metadata, old, words, isAlive);
         Change change = replacement(old, by, isAlive);
         unlessMajoritiesLive(metadata, after(metadata, change), isAlive);
@@ -207,7 +232,7 @@ public sealed interface Rearrangement {
         boolean isGoing = old.is(Member.State.REMOVED)
                 || old.condition() == Condition.REPLACED
                 || old.is(Member.State.LEAVING) && old.seats().isEmpty();
-        return isGoing && by.is(Member.State.MEMBER);
+        return isGoing && by.takesPart();
     }
 
     /// A node may die while it leaves. The repeated request then says why it does not end.
@@ -218,6 +243,10 @@ public sealed interface Rearrangement {
     }
 
     private static Change replacement(Member old, Member by, Predicate<NodeId> isAlive) {
+        if (by.isFrontEnd()) {
+            throw new RefusedException(by.description().name() + " is a front end: give it a weight, and then remove "
+                    + old.description().name());
+        }
         if (by.is(Member.State.MEMBER)) {
             throw new RefusedException(
                     by.description().name() + " has data of its own: it takes the place of a node only if"
@@ -268,7 +297,7 @@ public sealed interface Rearrangement {
         String name = member.description().name();
         if (member.is(Member.State.REMOVED)) return new Answer.Begun(name + " is removed");
         if (member.is(Member.State.LEAVING)) return begun(metadata, member, name + " leaves", isAlive);
-        if (member.is(Member.State.SPARE)) {
+        if (member.is(Member.State.SPARE) || member.isFrontEnd() && !metadata.isInvolved(member.id())) {
             // Not removed at once: it may have been given data that this node does not know of yet.
             return new Answer.Make(new Change.Leaving(member.id()), name + " has no data and is removed");
         }

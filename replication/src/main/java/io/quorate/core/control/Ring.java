@@ -8,6 +8,7 @@ import io.quorate.core.table.TableSetting;
 import io.quorate.core.table.Zones;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -152,7 +153,10 @@ public final class Ring {
     /// In the lists a dead node is the last of its zone. Unless each replica needs its own zone, it is the last of all.
     private List<NodeId> deadLast(List<NodeId> list, PlacementClass of) {
         if (dead.isEmpty() || of.zones() == Zones.SPREAD) return list;
-        return list.stream().sorted(Comparator.comparing(dead::contains)).toList();
+        List<NodeId> order = new ArrayList<>(list);
+        if (!order.removeIf(dead::contains)) return list;
+        for (NodeId node : list) if (dead.contains(node)) order.add(node);
+        return Collections.unmodifiableList(order);
     }
 
     private List<NodeId> listOf(Placement placement, int number) {

@@ -67,7 +67,7 @@ final class SetChange {
     }
 
     /// Adds a learner for a missing replica; empty if none is missing, or the step must wait.
-    Optional<Change> addition(
+    Optional<Change.LearnerAdded> addition(
             PartitionId partition, PartitionState state, PartitionReport report, List<NodeId> wanted) {
         boolean isComplete = state.established().size() > wanted.size();
         if (state.isChanging() || !report.isServing() || isComplete) return Optional.empty();

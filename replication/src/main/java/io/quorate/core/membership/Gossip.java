@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -69,6 +70,11 @@ final class Gossip {
         rows.keySet().retainAll(members);
         changed.retainAll(members);
         turns.retainAll(members);
+    }
+
+    /// The newest row of a node; empty if none has arrived.
+    Optional<Row> of(NodeId observer) {
+        return Optional.ofNullable(rows.get(observer));
     }
 
     /// All rows, in the order of their observers.

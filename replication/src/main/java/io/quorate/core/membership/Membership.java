@@ -12,6 +12,7 @@ import io.quorate.core.rule.Rules;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -41,6 +42,14 @@ public final class Membership {
     private final Gossip gossip;
     private final SortedMap<NodeId, Peer> peers = new TreeMap<>();
 
+    private final Audience audience = new Audience();
+
+    /// Conclusions from all rows, by peer, kept until a row or a verdict changes: the nodes that hear it, and whether
+    /// it misses a node that this one hears.
+    private final Map<NodeId, List<NodeId>> hearers = new TreeMap<>();
+
+    private final Map<NodeId, Boolean> misses = new TreeMap<>();
+
     private Incarnation incarnation;
     private long version;
     private long nextHeartbeatNanos;
@@ -69,9 +78,9 @@ public final class Membership {
     /// Sets the members of the cluster, with or without this node. New members count as heard now; the others are
     /// forgotten.
     ///
-    /// @param members at most [#MEMBERS_MAX] nodes
+    /// @param members at most [#MEMBERS_MAX] nodes, and the former identity of one that is rebuilt
     public void setMembers(SortedSet<NodeId> members) {
-        if (members.size() > MEMBERS_MAX) {
+        if (members.size() > MEMBERS_MAX + 1) {
             throw new IllegalArgumentException(members.size() + " members (must be at most " + MEMBERS_MAX + ")");
         }
         long now = env.monotonicNanos();
@@ -83,6 +92,7 @@ public final class Membership {
             if (!member.equals(self)) peers.computeIfAbsent(member, id -> new Peer(id, config, now));
         }
         version++;
+        forgetConclusions();
     }
 
     /// Names the members of which any number may be down: spares and dead ones. Their clocks count in no majority.
@@ -280,6 +290,7 @@ public final class Membership {
     private void onRow(Row row, long now) {
         Peer observer = peers.get(row.observer());
         if (observer == null || !gossip.accept(row)) return;
+        forgetConclusions();
         // Only the observer itself creates a newer incarnation, so it is alive, whichever node passed the row on.
         if (observer.learn(row.incarnation())) {
             version++;
@@ -391,16 +402,42 @@ public final class Membership {
         peer.see(sight, now);
         if (sight == before) return;
         version++;
+        forgetConclusions();
         if ((before == Sight.SUSPECT) != (sight == Sight.SUSPECT)) env.changed(verdict(peer, now));
     }
 
     private void sendHeartbeats(long now) {
         Row own = ownRow();
         List<Row> relayed = gossip.next();
+        audience.beginRound(own, peers.keySet());
         for (Peer peer : peers.values()) {
             Stamps stamps = new Stamps(now, env.wallMicros(), peer.echo(now));
-            env.send(peer.id(), new Heartbeat(stamps, own, relayed));
+            boolean getsAll = audience.getsAll(peer.id()) || hasBrokenLink(peer);
+            env.send(
+                    peer.id(),
+                    new Heartbeat(
+                            stamps,
+                            getsAll || audience.isOwnRowNew() ? own : own.brief(),
+                            getsAll ? relayed : List.of()));
         }
+    }
+
+    /// True if this node does not hear a peer, or the peer misses a node that this one hears.
+    private boolean hasBrokenLink(Peer peer) {
+        return peer.sight() != Sight.HEARD
+                || misses.computeIfAbsent(
+                        peer.id(),
+                        id -> gossip.of(id)
+                                .filter(row -> row.hears(self)
+                                        && peers.values().stream()
+                                                .filter(other -> other != peer && other.sight() == Sight.HEARD)
+                                                .allMatch(other -> row.hears(other.id())))
+                                .isEmpty());
+    }
+
+    private void forgetConclusions() {
+        hearers.clear();
+        misses.clear();
     }
 
     private Row ownRow() {
@@ -411,6 +448,11 @@ public final class Membership {
     }
 
     private Verdict verdict(Peer peer, long now) {
+        List<NodeId> heardBy = hearers.computeIfAbsent(peer.id(), _ -> heardBy(peer));
+        return new Verdict(peer.id(), peer.incarnation(), peer.sight(), peer.phi(now), peer.sinceNanos(), heardBy);
+    }
+
+    private List<NodeId> heardBy(Peer peer) {
         List<NodeId> heardBy = new ArrayList<>();
         if (peer.sight() == Sight.HEARD) heardBy.add(self);
         for (Row row : gossip.rows()) {
@@ -420,8 +462,7 @@ public final class Membership {
             }
         }
         heardBy.sort(null);
-        return new Verdict(
-                peer.id(), peer.incarnation(), peer.sight(), peer.phi(now), peer.sinceNanos(), List.copyOf(heardBy));
+        return List.copyOf(heardBy);
     }
 
     /// Discounts the time in which this process was stopped. It must not suspect all others when it resumes:

@@ -9,7 +9,7 @@ import java.util.Optional;
 public sealed interface MembershipMessage extends Versioned {
     /// Shows that the sender is alive. Each node sends one to every other node in each heartbeat interval.
     ///
-    /// @param own the sender's own row, with its current incarnation
+    /// @param own the sender's own row, with its current incarnation; in a large cluster mostly [Row#brief]
     /// @param relayed rows of other nodes, at most [Gossip#RELAYED_MAX]
     record Heartbeat(Stamps stamps, Row own, List<Row> relayed) implements MembershipMessage {
         public Heartbeat {

@@ -26,6 +26,11 @@ public record Row(NodeId observer, Incarnation incarnation, long version, List<O
         opinions = List.copyOf(opinions);
     }
 
+    /// The row without its opinions. It names the incarnation, and replaces no row of the same process.
+    Row brief() {
+        return new Row(observer, incarnation, 0, List.of());
+    }
+
     /// True if the observer made this row after another one of its rows.
     boolean isAfter(Row other) {
         if (incarnation.start() != other.incarnation.start()) {
@@ -36,8 +41,13 @@ public record Row(NodeId observer, Incarnation incarnation, long version, List<O
 
     /// True if the observer itself hears a node.
     public boolean hears(NodeId subject) {
-        for (Opinion opinion : opinions) {
-            if (opinion.subject().equals(subject)) return opinion.sight() == Sight.HEARD;
+        int low = 0;
+        for (int high = opinions.size(); low < high; ) {
+            int middle = (low + high) >>> 1;
+            int order = opinions.get(middle).subject().compareTo(subject);
+            if (order == 0) return opinions.get(middle).sight() == Sight.HEARD;
+            if (order < 0) low = middle + 1;
+            else high = middle;
         }
         return false;
     }

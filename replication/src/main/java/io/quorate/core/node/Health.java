@@ -4,6 +4,7 @@ import io.quorate.core.control.Alarms;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.Condition;
 import io.quorate.core.control.Members;
+import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.Outage;
 import io.quorate.core.identity.FeatureLevel;
@@ -58,6 +59,7 @@ public final class Health {
     private final Consumer<Change> proposer;
     private final Predicate<NodeId> isAlive;
     private final Namesakes namesakes;
+    private final Admissions admissions = new Admissions();
     private final RecentDelays turns = new RecentDelays(TURNS_MAX);
     private volatile Duration ownRepairAfter = USUAL_REPAIR_AFTER;
     private Optional<NodeId> former = Optional.empty();
@@ -156,6 +158,7 @@ public final class Health {
         List<NodeId> voters = system.voters();
         all.addAll(namesakes.alarms(
                 system.metadata(), 2 * voters.stream().filter(isAlive).count() > voters.size()));
+        all.addAll(admissions.alarms(now));
         for (NodeId node : system.fullDisks().keySet())
             all.add("the disk of " + system.metadata().members().nameOf(node)
                     + " is full: make room, since its replicas fall behind, and new data need a majority with room");
@@ -186,7 +189,7 @@ public final class Health {
     /// False also for a former identity that an operator has started on the data that were set aside.
     private boolean isStaying() {
         Members members = system.metadata().members();
-        return members.takesPart(self) || members.spares().contains(self);
+        return members.isMember(self) || members.spares().contains(self);
     }
 
     /// Has this new node take the place of the identity that it had with its damaged folder. Called before its start.
@@ -196,13 +199,20 @@ public final class Health {
 
     /// The change by which this node becomes a member.
     Change arrival(Newcomer newcomer) {
-        return former.<Change>map(identity -> new Change.Reborn(newcomer, identity))
+        admissions.ask(newcomer, env.monotonicNanos());
+        return former.<Change>map(identity -> new Change.Reborn(newcomer.holdingData(), identity))
                 .orElse(new Change.Joined(newcomer));
     }
 
-    /// See [Namesakes#take].
+    /// See [Namesakes#take] and [Admissions#keepingWeight].
     Change serving(Change proposed) {
-        return namesakes.take(proposed, system.metadata(), env.monotonicNanos());
+        Metadata metadata = system.metadata();
+        return Admissions.keepingWeight(namesakes.take(proposed, metadata, env.monotonicNanos()), metadata.members());
+    }
+
+    /// See [Admissions#hasRoomFor].
+    boolean hasRoomFor(Change change) {
+        return admissions.hasRoomFor(change, system.metadata().members(), env.monotonicNanos());
     }
 
     /// True if all partitions and the metadata keep a living majority without a node, whose replicas can so be rebuilt.

@@ -68,11 +68,10 @@ final class Namesakes {
     /// Gives a share of the data to each node that has joined because an operator has removed its namesake.
     void tick(Members members, long nowNanos, Consumer<Change> proposer) {
         waiting.entrySet()
-                .removeIf(each -> members.takesPart(each.getKey())
+                .removeIf(each -> members.isMember(each.getKey())
                         || nowNanos - each.getValue().lastNanos() > GONE_NANOS);
         waiting.forEach((id, its) -> {
-            if (its.former().is(Member.State.MEMBER) && members.spares().contains(id))
-                proposer.accept(new Change.Admitted(id));
+            if (its.former().takesPart() && members.spares().contains(id)) proposer.accept(new Change.Admitted(id));
         });
     }
 

@@ -304,7 +304,8 @@ final class Steward implements ClusterSight {
         Optional<Member> known = system.metadata().members().find(self.node());
         if (system.metadata().index() == 0 && system.founding().isPresent()) return;
         if (known.isEmpty()) proposer.accept(health.arrival(setup.newcomer()));
-        else if (known.get().start() < self.start()) proposer.accept(new Change.Started(setup.newcomer()));
+        else if (known.get().start() < self.start())
+            proposer.accept(new Change.Started(setup.newcomer().holdingData()));
     }
 
     // ---- Messages ----
@@ -336,9 +337,11 @@ final class Steward implements ClusterSight {
             boolean isAllowed = loop.isRead(change, system.metadata(), node -> !isAlive(node))
                     && proposed.seen().orElse(membersIndex) >= membersIndex
                     && isDue(change)
+                    && health.hasRoomFor(change)
                     && system.metadata().apply(change, rules) instanceof Metadata.Outcome.Changed;
-            // All partitions close at the same time, and these changes do not conflict.
-            boolean isInLine = system.isSettled() || change instanceof Change.TableClosed;
+            // All partitions close at the same time, and a round of the balancer pins many. None of these conflict.
+            boolean isInLine =
+                    system.isSettled() || change instanceof Change.TableClosed || change instanceof Change.Pinned;
             if (isAllowed && isInLine) system.append(keepingCopies(change));
         } else if (!proposed.isPassedOn()) {
             system.leader()

@@ -92,6 +92,7 @@ class ChangeCodecTest {
                 new Change.Pinned(PARTITION, List.of(node(3), node(1))),
                 new Change.SeatsChanged(
                         new PartitionId(PartitionId.LEADERLESS_MIN, 1), 7, replicas(2, 3), List.of(node(1))),
+                new Change.Weighed(node(1), 0),
                 new Change.Marked(node(1), Condition.SLOW),
                 new Change.Substituted(node(1), node(4)),
                 new Change.Reborn(newcomer(4), node(1)),

@@ -34,6 +34,15 @@ class IntroductionTest {
     }
 
     @Test
+    void aFrontEndSendsAWeightThatOlderProgramsRead() {
+        Introduction usual = SAMPLES.getFirst();
+        var frontEnd = new Introduction(usual.newcomer().weighing(0), usual.list(), usual.state(), "s3://b/p");
+
+        assertThat(Introduction.decode(new ByteSource(encoded(frontEnd)))).isEqualTo(frontEnd);
+        assertThat(Newcomer.decode(new ByteSource(encoded(frontEnd)))).isEqualTo(usual.newcomer());
+    }
+
+    @Test
     void aPartOfItIsMalformed() {
         for (Introduction each : SAMPLES) {
             byte[] whole = encoded(each);

@@ -55,6 +55,11 @@ final class MetadataJudge {
             }
             case Change.Joined joined -> started(joined.newcomer().process());
             case Change.Started started -> started(started.newcomer().process());
+            case Change.Weighed(NodeId node, int weight) -> {
+                Member member = after.members().find(node).orElseThrow();
+                if (member.seats().size() != (member.takesPart() ? weight : 0)) broken("seats differ from the weight");
+                if (after.members().takingPart().isEmpty()) broken("no node is left for the data");
+            }
             case Change.Removed gone -> removed.add(gone.node());
             case Change.EpochGiven given -> epochGiven(given);
             case Change.Established committed -> established.put(committed.partition(), committed.epoch());

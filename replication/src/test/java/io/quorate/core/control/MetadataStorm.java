@@ -165,6 +165,18 @@ final class MetadataStorm {
                     newcomer(new ProcessId(node, FeatureLevel.GATHERING)).running(4)));
         apply(new Change.Raised(FeatureLevel.GATHERING));
         changeLayout();
+        changeWeights();
+        for (NodeId node : metadata.members().byId().keySet())
+            apply(new Change.Started(
+                    newcomer(new ProcessId(node, FeatureLevel.WEIGHTS)).running(4)));
+        apply(new Change.Raised(FeatureLevel.WEIGHTS));
+        changeWeights();
+    }
+
+    private void changeWeights() {
+        for (int weight : new int[] {3, 0, 17, 2}) {
+            for (NodeId node : metadata.members().byId().keySet()) apply(new Change.Weighed(node, weight));
+        }
     }
 
     private void changeLayout() {

@@ -48,7 +48,7 @@ class RecordLimitsTest {
         assertRefused(() -> description("n", List.of(""), "", 1), "an address of 0 characters");
         assertRefused(() -> description("n", List.of("a".repeat(256)), "", 1), "an address of 256 characters");
         assertRefused(() -> description("n", nine, "z".repeat(65), 1), "a zone of 65 characters");
-        assertRefused(() -> description("n", nine, "", 0), "weight 0");
+        assertRefused(() -> description("n", nine, "", -1), "weight -1");
         assertRefused(() -> description("n", nine, "", 17), "weight 17");
     }
 

@@ -457,11 +457,11 @@ class MembershipStoryTest {
     }
 
     @Test
-    void thereAreAtMost128Members() {
-        membership.setMembers(nodes(128));
-        assertThat(membership.verdicts()).hasSize(127);
+    void thereAreAtMost128MembersAndOneThatIsRebuilt() {
+        membership.setMembers(nodes(129));
+        assertThat(membership.verdicts()).hasSize(128);
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> membership.setMembers(nodes(129)))
-                .withMessage("129 members (must be at most 128)");
+                .isThrownBy(() -> membership.setMembers(nodes(130)))
+                .withMessage("130 members (must be at most 128)");
     }
 }

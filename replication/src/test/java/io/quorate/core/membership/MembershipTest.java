@@ -10,6 +10,7 @@ import io.quorate.core.rule.Rules;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +50,39 @@ class MembershipTest {
                 .isBetween(intervals - 1, intervals + 1);
         assertThat(cluster.sentCount(sent -> !(sent.message() instanceof Heartbeat)))
                 .isZero();
+    }
+
+    @Test
+    void inALargeClusterFewHeartbeatsCarryRowsAlsoWhileANodeIsDown() {
+        HandCluster cluster =
+                new HandCluster(24, Rules.ALL).run(A_SECOND).crash(24).run(Duration.ofSeconds(2));
+        Predicate<HandCluster.InFlight> isBeat = sent -> sent.message() instanceof Heartbeat;
+        Predicate<HandCluster.InFlight> hasRow = sent -> sent.message() instanceof Heartbeat beat
+                && !beat.own().opinions().isEmpty();
+        long beats = cluster.sentCount(isBeat);
+        long rows = cluster.sentCount(hasRow);
+
+        cluster.run(A_SECOND);
+
+        assertThat(cluster.sentCount(hasRow) - rows).isBetween(1L, (cluster.sentCount(isBeat) - beats) / 7);
+        assertThat(cluster.verdict(1, 24).sight()).isEqualTo(Sight.SUSPECT);
+        assertThat(cluster.verdict(1, 24).heardBy()).isEmpty();
+        assertThat(cluster.verdict(1, 2).heardBy()).hasSize(22);
+    }
+
+    @Test
+    void inALargeClusterBothEndsOfACutLinkLearnOfItThroughOthers() {
+        HandCluster cluster = new HandCluster(24, Rules.ALL).run(A_SECOND);
+
+        cluster.cut(1, 2).cut(2, 1).run(Duration.ofSeconds(2));
+
+        for (int[] ends : new int[][] {{1, 2}, {2, 1}}) {
+            assertThat(cluster.verdict(ends[0], ends[1]).sight()).isEqualTo(Sight.RELAYED);
+            assertThat(cluster.at(ends[0]).rows())
+                    .filteredOn(row -> row.observer().value() == ends[1])
+                    .singleElement()
+                    .matches(row -> !row.hears(new NodeId(ends[0])) && row.hears(new NodeId(3)));
+        }
     }
 
     @Test

@@ -383,6 +383,7 @@ public final class Exposition {
                 "Bytes sent to that node, after compression.",
                 cluster,
                 ClusterFigures.Link::sentBytes);
+        links("quorate_peer_sent_frames", "Frames sent to that node.", cluster, ClusterFigures.Link::sentFrames);
         links(
                 "quorate_peer_received_bytes",
                 "Bytes received from that node.",

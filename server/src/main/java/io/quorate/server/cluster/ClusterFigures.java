@@ -76,7 +76,7 @@ public record ClusterFigures(
     }
 
     /// The traffic between the reporting node and a member, after compression.
-    public record Link(Way way, long sentBytes, long receivedBytes) {}
+    public record Link(Way way, long sentBytes, long receivedBytes, long sentFrames) {}
 
     /// Figures of one member.
     ///
@@ -223,7 +223,8 @@ public record ClusterFigures(
                             .map(link -> new Link(
                                     Way.of(own.description(), member.description()),
                                     link.bytesSent(),
-                                    link.bytesReceived())));
+                                    link.bytesReceived(),
+                                    link.framesSent())));
         }
     }
 }

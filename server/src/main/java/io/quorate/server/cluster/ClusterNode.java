@@ -276,6 +276,14 @@ public final class ClusterNode implements PeerListener, Membership {
     }
 
     @Override
+    public Optional<Integer> weight() {
+        return node.metadata()
+                .members()
+                .find(self())
+                .map(member -> member.description().weight());
+    }
+
+    @Override
     public GatherMode gatherMode() {
         return node.metadata().placements().policy().gather();
     }
@@ -357,6 +365,7 @@ public final class ClusterNode implements PeerListener, Membership {
     }
 
     /// The identity of this node.
+    @Override
     public NodeId self() {
         return parts.standing().node();
     }

@@ -99,7 +99,8 @@ public final class ClusterView {
         its.put("level", member.description().level());
         its.put("shards", member.description().shardCount());
         member.description().commit().ifPresent(commit -> its.put("commit", commit));
-        its.put("state", member.state().name().toLowerCase(Locale.ROOT));
+        its.put("state", member.stateName());
+        its.put("weight", member.description().weight());
         its.put("condition", member.condition().name().toLowerCase(Locale.ROOT));
         Addresses.of(member.description()).ifPresent(addresses -> {
             its.put("plain", addresses.forClients(false).map(Object::toString).orElse(""));

@@ -7,19 +7,30 @@ import io.quorate.server.config.Key;
 import io.quorate.server.config.Keys;
 import io.quorate.server.log.NodeLog;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/// A setting that the metadata keep for the whole cluster, and that a node which is given a value sets at each start.
+/// A setting that the metadata keep, and that a node which is given a value sets at each start.
 ///
 /// @param current reads the value that holds, on a node of a cluster
-public record ClusterSetting<T>(Key<T> key, Function<Host, T> current, Function<T, Rearrangement> change) {
+public record ClusterSetting<T>(
+        Key<T> key, Function<Host, T> current, BiFunction<Membership, T, Rearrangement> change) {
     public static final List<ClusterSetting<?>> ALL = List.of(
             new ClusterSetting<>(
                     Keys.PIPELINE_ORDER,
                     host -> host.tables().setting().pipelineOrder(),
-                    Rearrangement.OrderPipelines::new),
+                    (_, order) -> new Rearrangement.OrderPipelines(order)),
             new ClusterSetting<>(
-                    Keys.GATHER, host -> host.membership().orElseThrow().gatherMode(), Rearrangement.Gather::new));
+                    Keys.GATHER,
+                    host -> host.membership().orElseThrow().gatherMode(),
+                    (_, mode) -> new Rearrangement.Gather(mode)),
+            new ClusterSetting<>(
+                    Keys.WEIGHT,
+                    host -> host.membership()
+                            .flatMap(Membership::weight)
+                            .map(Integer::longValue)
+                            .orElseGet(() -> host.configuration().get(Keys.WEIGHT)),
+                    (cluster, weight) -> new Rearrangement.Weigh(cluster.self(), weight.intValue())));
 
     private static final long RETRY_NANOS = 10_000_000_000L;
 
@@ -27,15 +38,15 @@ public record ClusterSetting<T>(Key<T> key, Function<Host, T> current, Function<
         return own.with(key, current.apply(host));
     }
 
-    Rearrangement wishOf(Configuration configuration) {
-        return change.apply(configuration.get(key));
+    Rearrangement wishOf(Membership cluster, Configuration configuration) {
+        return change.apply(cluster, configuration.get(key));
     }
 
     /// Sets the value with which a node was started, as soon as that is possible.
     public void configure(Host host) {
         Membership cluster = host.membership().orElse(null);
         if (cluster == null || !host.configuration().has(key)) return;
-        cluster.rearrange(wishOf(host.configuration()), outcome -> {
+        cluster.rearrange(wishOf(cluster, host.configuration()), outcome -> {
             if (outcome instanceof MemberRequests.Outcome.Begun) return;
             NodeLog.warn(key.name() + ".not-set", "why", outcome);
             host.schedule(RETRY_NANOS, () -> configure(host));

@@ -149,6 +149,8 @@ final class ConfigCommands {
         }
         Configuration result = changed;
         Membership cluster = host.membership().orElse(null);
+        if (cluster == null && result.get(Keys.WEIGHT) == 0)
+            throw failed(Keys.WEIGHT.name(), "0 needs other nodes that hold the data, and this node stands alone");
         if (cluster != null && values.containsKey(Keys.REPAIR_AFTER.name())) {
             Duration silence = result.get(Keys.REPAIR_AFTER);
             if (values.size() == 1 && execution.isAlone())
@@ -159,7 +161,7 @@ final class ConfigCommands {
         for (ClusterSetting<?> setting : ClusterSetting.ALL) {
             if (cluster == null || !values.containsKey(setting.key().name())) continue;
             if (values.size() == 1 && execution.isAlone())
-                return rearrange(execution, cluster, setting.wishOf(result), () -> {
+                return rearrange(execution, cluster, setting.wishOf(cluster, result), () -> {
                     host.configure(before, result);
                     host.changedKeys().add(setting.key());
                 });

@@ -121,7 +121,7 @@ final class ConnectionCommands {
                         client.id(),
                         protocol,
                         Mode.of(host, client.connection()).printed(),
-                        host.facts().version()));
+                        host.facts()));
     }
 
     private static int protocol(Execution execution) {

@@ -201,7 +201,7 @@ public final class EarlyCommands implements EarlyClient.Service {
         }
         if (!client.isAuthenticated()) return NOAUTH;
         int protocol = version.equals("3") ? 3 : ReplyEncoder.FIRST_PROTOCOL;
-        return new Reply.Switching(protocol, Greeting.of(client.id(), protocol, "standalone", facts.version()));
+        return new Reply.Switching(protocol, Greeting.of(client.id(), protocol, "standalone", facts));
     }
 
     /// The sections of `INFO` that clients need while they wait for `loading:0`.

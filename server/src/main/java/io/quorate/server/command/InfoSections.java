@@ -103,6 +103,7 @@ final class InfoSections {
         lines.add("executable", ProcessHandle.current().info().command().orElse(""));
         lines.add("config_file", "");
         lines.add("io_threads_active", host.configuration().get(Keys.IO_THREADS) > 1 ? 1 : 0);
+        lines.add("availability_zone", Greeting.availabilityZone(host.configuration()));
     }
 
     private void clients(Lines lines) {

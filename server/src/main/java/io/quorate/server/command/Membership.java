@@ -8,6 +8,7 @@ import io.quorate.core.node.admin.MemberRequests;
 import io.quorate.core.partition.GatherMode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -35,6 +36,12 @@ public interface Membership {
 
     /// The `repair-after` that holds; zero for never.
     Duration repairAfter();
+
+    /// This node.
+    NodeId self();
+
+    /// The weight that this node has in the metadata; empty until it has joined.
+    Optional<Integer> weight();
 
     /// The `gather` that holds.
     GatherMode gatherMode();

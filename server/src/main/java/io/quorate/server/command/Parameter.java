@@ -30,6 +30,7 @@ record Parameter(String name, Function<Configuration, String> reader, Writer wri
     private static final Map<String, Parameter> ALL = all(List.of(
             fixed("bind", configuration -> configuration.get(Keys.HOST)),
             fixed("dir", configuration -> configuration.get(Keys.DATA)),
+            fixed("availability-zone", Greeting::availabilityZone),
             fact("appendonly", "yes", ALWAYS_SAVED),
             new Parameter(
                     "appendfsync",

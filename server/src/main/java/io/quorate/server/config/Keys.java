@@ -1,5 +1,6 @@
 package io.quorate.server.config;
 
+import io.quorate.core.control.Description;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.membership.Membership;
 import io.quorate.core.node.Health;
@@ -136,6 +137,11 @@ public final class Keys {
         """);
     public static final Key<String> ZONE = fixed("zone", new Text("a name"), "default", """
         Failure domain of the node, such as a rack or an availability zone. Replicas are spread over the zones.\
+        """);
+    public static final Key<Long> WEIGHT = live("weight", new Count(0, Description.WEIGHT_MAX), 1L, """
+        The node's [share](../operate/scale.md#weights) of data and leads, beside the weights of the others. 0: a front \
+        end, which serves clients and holds no data. The cluster keeps the value over restarts. A node that is given one \
+        sets it at each start.\
         """);
     public static final Key<Long> PEER_PORT = fixed("peer-port", new Count(0, 65535), 0L, """
         Port for the other nodes of the cluster. 0: `port` + 10000.\

@@ -135,7 +135,7 @@ record Overview(ConsoleApi.Parts parts, Survey survey) {
                 .put("name", description.name())
                 .put("region", description.region())
                 .put("zone", description.zone())
-                .put("state", member.state().name().toLowerCase(Locale.ROOT))
+                .put("state", member.stateName())
                 .put("condition", member.condition().name().toLowerCase(Locale.ROOT))
                 .put("reach", verdict.filter(its -> !its.isAlive()).isPresent() ? "down" : "up")
                 .put("since-ms", verdict.map(its -> (cluster.monotonicNanos() - its.sinceNanos()) / 1_000_000))

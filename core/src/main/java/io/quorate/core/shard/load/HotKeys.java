@@ -8,18 +8,21 @@ import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.request.Invocation;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.table.LoadReport;
+import io.quorate.core.table.LoadReport.SerialReads;
 import io.quorate.core.table.TableName;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the keys that this node's clients use most, in the last half to whole minute.
+/// Finds the keys that this node's clients use most, and their [RoundTrips], in the last half to whole minute.
 ///
 /// Up to a few thousand keys a second, all requests are counted. Above that, a random share stands for the others,
 /// so the cost does not grow with the load.
@@ -49,10 +52,20 @@ public final class HotKeys {
     private static final int REPORTED_MAX = 64;
 
     /// The counts of one window.
-    private record Window(Sketch keys, Map<String, LoadReport.Use> tables) {}
+    private record Window(Sketch keys, Map<String, LoadReport.Use> tables, Map<String, Serial> serial) {}
+
+    /// The serial reads of one table in a window.
+    private static final class Serial {
+        /// Bounds the memory if clients connect for each run.
+        static final int CONNECTIONS_MAX = 1_000;
+
+        final Set<Long> connections = new TreeSet<>();
+        SerialReads reads = SerialReads.NONE;
+    }
 
     private final Timers timers;
     private final Partitions partitions;
+    private final RoundTrips roundTrips;
     private final SplittableRandom random = new SplittableRandom(0);
 
     /// The newest first; none until there is a sketch.
@@ -70,6 +83,7 @@ public final class HotKeys {
     public HotKeys(Timers timers, Partitions partitions) {
         this.timers = timers;
         this.partitions = partitions;
+        roundTrips = new RoundTrips(timers, this::countSerial);
     }
 
     /// Begins to count.
@@ -77,15 +91,16 @@ public final class HotKeys {
     /// @param maker makes an empty sketch
     public void sketchWith(Supplier<Sketch> maker) {
         sketches = maker;
-        windows.addFirst(new Window(maker.get(), new TreeMap<>()));
+        windows.addFirst(new Window(maker.get(), new TreeMap<>(), new TreeMap<>()));
         windowNanos = timers.monotonicNanos();
     }
 
     /// Takes note of a routed request.
     public void count(Request request) {
-        if (request.connection().isNode() || skipCount-- > 0) return;
+        if (request.connection().isNode() || windows.isEmpty()) return;
+        roundTrips.count(request);
+        if (skipCount-- > 0) return;
         skipCount = random.nextInt(2 * stride - 1);
-        if (windows.isEmpty()) return;
         rotate();
         for (Invocation part : MultiState.partsOf(request)) {
             List<byte[]> keys = part.command().keysOf(part.arguments());
@@ -105,6 +120,24 @@ public final class HotKeys {
                         LoadReport.Use::plus);
         String name = KeySpan.bound(key.length > KEY_BYTES_MAX ? Arrays.copyOf(key, KEY_BYTES_MAX) : key);
         window.keys().add((isWrite ? "w" : "r") + (char) part.options().database() + name, stride);
+    }
+
+    private void countSerial(byte[] key, long connection, SerialReads reads) {
+        Serial its = windows.getFirst().serial().computeIfAbsent(tableOf(key), _ -> new Serial());
+        its.reads = its.reads.plus(reads);
+        if (its.connections.size() < Serial.CONNECTIONS_MAX) its.connections.add(connection);
+    }
+
+    private SerialReads serialReadsOf(String table) {
+        Set<Long> connections = new TreeSet<>();
+        SerialReads sum = SerialReads.NONE;
+        for (Window window : windows) {
+            Serial its = window.serial().get(table);
+            if (its == null) continue;
+            connections.addAll(its.connections);
+            sum = sum.plus(its.reads);
+        }
+        return sum.plus(new SerialReads(connections.size(), 0, 0, 0));
     }
 
     private String tableOf(byte[] key) {
@@ -135,7 +168,7 @@ public final class HotKeys {
     /// The counts of one table, or of all if the name is empty.
     public LoadReport.Hot report(String table) {
         rotate();
-        LoadReport.Hot sum = LoadReport.Hot.NONE;
+        var sum = new LoadReport.Hot(LoadReport.Use.NONE, new TreeMap<>(), serialReadsOf(table));
         for (Window window : windows) {
             SortedMap<String, LoadReport.Use> keys = new TreeMap<>();
             window.keys().frequent().forEach((item, weight) -> {

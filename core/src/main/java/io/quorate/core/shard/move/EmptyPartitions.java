@@ -91,9 +91,8 @@ final class EmptyPartitions {
                 && now - proposedNanos >= PROPOSE_NANOS
                 && placement.partitions().size() < HashSlot.COUNT) {
             proposedNanos = now;
-            List<Member> members = metadata.members().takingPart();
-            NodeId first = lead.ring().replicas(placement, 0).getFirst();
-            int start = members.stream().map(Member::id).toList().indexOf(first);
+            List<NodeId> members = metadata.members().inTurns();
+            int start = members.indexOf(lead.ring().replicas(placement, 0).getFirst());
             int turn = Math.floorMod(
                     start + placement.partitions().size() / metadata.shards().count(), members.size());
             add(
@@ -102,7 +101,7 @@ final class EmptyPartitions {
                     switch (leader) {
                         case ANY -> List.of();
                         case THIS_NODE -> List.of(self);
-                        case IN_TURN -> List.of(members.get(turn).id());
+                        case IN_TURN -> List.of(members.get(turn));
                     });
         }
         return next.filter(number -> now - busyNanos.getOrDefault(number, now - BUSY_NANOS) >= BUSY_NANOS)

@@ -177,7 +177,7 @@ final class Planner {
     /// Halves a partition until there are enough for all threads of the cluster.
     private Optional<Plan> forThreads(KeySpan span) {
         long wanted = (long) PER_THREAD
-                * lead.metadata().members().takingPart().size()
+                * lead.metadata().members().shareCount()
                 * lead.metadata().shards().count();
         return Cut.middle(span)
                 .filter(_ -> span.slotCount() * Math.min(wanted, FOR_THREADS_MAX) > HashSlot.COUNT)
@@ -222,7 +222,7 @@ final class Planner {
         boolean isForNodes = !lead.id.isRanged()
                 && gauge.bytes() >= SHARED_BYTES_MIN
                 && span.slotCount()
-                                * lead.metadata().members().takingPart().size()
+                                * lead.metadata().members().shareCount()
                                 * lead.metadata().shards().count()
                         > HashSlot.COUNT;
         if (gauge.bytes() <= splitBytes() && !isForNodes

@@ -42,6 +42,7 @@ public final class Connection implements Caller {
     // The state of the Scheduler.
     final ArrayDeque<Incoming> incoming = new ArrayDeque<>();
     long dequeuedCount;
+    long overlapCount;
 
     @Nullable
     WaitReason waitsFor;
@@ -186,6 +187,11 @@ public final class Connection implements Caller {
     /// Number of requests that have left [#incoming()] so far.
     public long dequeuedCount() {
         return dequeuedCount;
+    }
+
+    /// Number of requests that have arrived before an earlier one was answered.
+    public long overlapCount() {
+        return overlapCount;
     }
 
     /// The reason why the next requests do not begin yet; null if they may.

@@ -60,6 +60,7 @@ public final class Scheduler {
     /// Takes a request, which runs after the earlier requests of its connection.
     public void receive(Connection connection, byte[][] words, Address address) {
         if (connection.isClosed()) return;
+        if (connection.isBehind() || !connection.held.isEmpty()) connection.overlapCount++;
         if (connection.isBehind() || !stages.get().mayBegin(connection, words)) {
             connection.incoming.add(new Connection.Incoming(words, address));
             Request parked = connection.parked;

@@ -34,6 +34,7 @@ public sealed interface ControlMessage extends Versioned {
             boolean isDated = change instanceof Change.Admitted
                     || change instanceof Change.Replaced
                     || change instanceof Change.Leaving
+                    || change instanceof Change.Weighed
                     || change instanceof Change.Marked
                     || change instanceof Change.RepairTimeSet
                     || change instanceof Change.GatherModeSet
