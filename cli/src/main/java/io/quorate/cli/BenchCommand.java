@@ -36,6 +36,7 @@ import picocli.CommandLine.Parameters;
             BenchCommand.Cluster.class,
             BenchCommand.Applications.class,
             CoresCommand.class,
+            ScaleCommand.class,
             LargeCommand.class,
             ElasticCommand.class,
             OverloadCommand.class,

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Measures how the processor time of a write grows with the number of nodes and of partitions. Three clusters of
-/// Quorate run one after the other.
+/// Measures how the processor time of a write grows with the number of partitions. Two clusters of Quorate run one
+/// after the other. More nodes would share the same cores, and so get smaller batches: `bench scale` measures those.
 final class Growth {
     /// Most processor time of a write in a larger cluster, as a multiple of that in the usual cluster.
     private static final double FACTOR_MAX = 1.15;
@@ -23,7 +23,7 @@ final class Growth {
     private static final int WINDOWS_PER_SAMPLE_MAX = 10;
 
     private static final Shape USUAL = new Shape(3, 0);
-    private static final List<Shape> LARGER = List.of(new Shape(7, 0), new Shape(3, 15));
+    private static final List<Shape> LARGER = List.of(new Shape(3, 15));
     private static final Load WRITES = new Load(Load.Operation.WRITE, 64, 1);
 
     /// @param idleTables see [ClusterOptions]

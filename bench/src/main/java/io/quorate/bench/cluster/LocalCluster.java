@@ -9,6 +9,8 @@ import io.quorate.bench.peer.ServerProcess;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +23,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Nodes of Quorate on this machine, named n1, n2 and so on, which grow and shrink. Clients use the plain ports of the
@@ -35,6 +38,7 @@ public final class LocalCluster implements AutoCloseable {
 
     private final String launcher;
     private final Path folder;
+    private final List<Integer> directPorts = new ArrayList<>();
     private final List<Integer> adminPorts = new ArrayList<>();
     private final List<ServerProcess> servers = new ArrayList<>();
     private final String join;
@@ -66,6 +70,7 @@ public final class LocalCluster implements AutoCloseable {
         var command = ServerCommand.member(
                 launcher, "n" + (servers.size() + 1), join, ports.get(1), ports.get(2), ports.get(3));
         servers.add(ServerProcess.launch(command.with(arguments), Durability.FSYNC, folder, ports.getFirst()));
+        directPorts.add(ports.get(1));
         adminPorts.add(ports.get(2));
     }
 
@@ -132,13 +137,27 @@ public final class LocalCluster implements AutoCloseable {
 
     /// The sum of a node's metrics whose lines match a pattern.
     double metric(int number, String pattern) throws IOException {
+        return metrics(number, pattern)[0];
+    }
+
+    /// As [#metric], for several patterns at one moment.
+    public double[] metrics(int number, String... patterns) throws IOException {
         try (var text = admin(number, "/metrics").getInputStream()) {
-            return new String(text.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> line.matches(pattern + ".*"))
-                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
-                    .sum();
+            String all = new String(text.readAllBytes(), StandardCharsets.UTF_8);
+            return Stream.of(patterns)
+                    .mapToDouble(pattern -> all.lines()
+                            .filter(line -> line.matches(pattern + ".*"))
+                            .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                            .sum())
+                    .toArray();
         }
+    }
+
+    /// The direct port of each node with the keys that it leads, once all nodes lead some.
+    public List<Share> directShares(KeySpace keys) throws IOException {
+        var first = new InetSocketAddress(InetAddress.getLoopbackAddress(), directPorts.getFirst());
+        Launch.await("leads on all nodes", () -> SlotMap.of(first).isWhole(servers.size()));
+        return SlotMap.of(first).shares(keys);
     }
 
     private HttpURLConnection admin(int number, String page) throws IOException {

@@ -15,6 +15,10 @@ import java.util.TreeMap;
 ///
 /// @param stats the text of `/proc/PID/task/TID/stat` by the id of each thread
 public record ThreadTimes(Map<String, String> stats) {
+    /// The name of all threads of the JVM's compilers.
+    public static final String COMPILER = "JIT";
+
+    private static final int TICKS_A_SECOND = 100;
     private static final String KERNEL = "kernel";
     private static final int STIME = CpuTime.UTIME + 1;
 
@@ -55,6 +59,19 @@ public record ThreadTimes(Map<String, String> stats) {
         return shares;
     }
 
+    /// The seconds that each thread has used since an earlier moment, by its name, a blank and its id.
+    public SortedMap<String, Double> secondsSince(ThreadTimes earlier) {
+        SortedMap<String, Double> seconds = new TreeMap<>();
+        stats.forEach((id, stat) -> {
+            long used = ticks(id, CpuTime.UTIME)
+                    + ticks(id, STIME)
+                    - earlier.ticks(id, CpuTime.UTIME)
+                    - earlier.ticks(id, STIME);
+            seconds.put(name(stat) + " " + id, (double) used / TICKS_A_SECOND);
+        });
+        return seconds;
+    }
+
     private long ticks(String id, int field) {
         String stat = stats.get(id);
         return stat == null ? 0 : CpuTime.ticks(stat, field, field);
@@ -62,6 +79,6 @@ public record ThreadTimes(Map<String, String> stats) {
 
     private static String name(String stat) {
         String name = stat.substring(stat.indexOf('(') + 1, stat.lastIndexOf(')'));
-        return name.matches("C[12] Compiler.*") ? "JIT" : name.replaceAll("[-#\\d]+$", "");
+        return name.matches("C[12] Compiler.*") ? COMPILER : name.replaceAll("[-#\\d]+$", "");
     }
 }

@@ -16,9 +16,8 @@ class GrowthTest {
     void eachLargerClusterIsComparedWithThreeNodesAnd64Partitions() throws IOException {
         assertThat(Growth.figures(shape -> 10.0 * shape.nodes() + 0.2 * shape.idleTables()))
                 .extracting(Figure::aim)
-                .containsExactly(
-                        "CPU of a write with 7 nodes and 64 partitions <= 1.15 x MISSED",
-                        "CPU of a write with 3 nodes and 1,024 partitions <= 1.15 x met");
+                .containsExactly("CPU of a write with 3 nodes and 1,024 partitions <= 1.15 x met");
+        assertThat(Growth.figures(shape -> 30.0 + shape.idleTables())).noneMatch(Figure::isMet);
     }
 
     @Test

@@ -1,6 +1,6 @@
 package io.quorate.cli.seeds;
 
-import io.quorate.sim.cluster.moves.ScaleTrial;
+import io.quorate.sim.cluster.scale.ScaleTrial;
 import java.io.PrintWriter;
 import java.util.Locale;
 

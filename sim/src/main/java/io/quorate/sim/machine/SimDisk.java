@@ -43,6 +43,7 @@ public final class SimDisk implements Disk {
     private long latencyNanosMax;
     /// End of the time in which the disk is slow.
     private long slowUntilNanos;
+    private long syncCount;
     /// True if there is no room for another file.
     private boolean isFull;
     /// Writes, one after the other.
@@ -235,6 +236,8 @@ public final class SimDisk implements Disk {
         if (position + length > content.size()) {
             throw new IllegalStateException("a write beyond the end of " + file);
         }
+        if (sync) syncCount++;
+
         // From now on any part of the write may be on the disk; all of it is once the write is complete.
         long number = content.write((int) position, bytes, offset, length);
         changesUnderWay++;
@@ -255,8 +258,14 @@ public final class SimDisk implements Disk {
         }));
     }
 
+    /// The syncs that were asked for so far, alone or with a write.
+    public long syncCount() {
+        return syncCount;
+    }
+
     @Override
     public void sync(String file, Consumer<Outcome> then) {
+        syncCount++;
         FileContent content = file(file);
         long covered = content.lastWritten();
         changesUnderWay++;

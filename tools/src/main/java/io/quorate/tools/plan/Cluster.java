@@ -10,6 +10,7 @@ import io.quorate.core.control.Spans;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.membership.Membership;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableSetting;
@@ -141,6 +142,8 @@ record Cluster(Metadata metadata, Map<PartitionId, Double> bytes, List<NodeId> v
                 .say("Nodes: " + Figure.count(setting.memberCount()) + "; zones: " + setting.zoneCount() + "; regions: "
                         + setting.regions().size() + "; partitions: " + Figure.count(partitionCount)
                         + "; one copy of the data: " + data + ".");
+        if (setting.memberCount() > Membership.MEMBERS_MAX)
+            report.say("This is only a model: a real cluster admits at most " + Membership.MEMBERS_MAX + " nodes.");
         List<String> whole = tables().stream()
                 .filter(table -> table.placement().division() == Division.HASH
                         && ids(table).size() == 1)

@@ -1,5 +1,6 @@
 package io.quorate.tools.plan;
 
+import io.quorate.bench.scale.Scalability;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,9 +42,13 @@ final class Costs {
     private static final String COLUMN = "CPU s/M";
     private static final long BYTES_MAX = 64 << 20;
 
+    /// The fit in docs/reference/performance.md.
+    private static final Scalability PUBLISHED = new Scalability(0.8, 0.002, 0);
+
+    private Optional<Scalability> fit = Optional.empty();
     private final Map<Row, Double> measured = new EnumMap<>(Row.class);
 
-    /// Reads the output of `bench single` and `bench cluster`, as text or as Markdown.
+    /// Reads the output of `bench single`, `bench cluster` and `bench scale`, as text or as Markdown.
     Costs(List<Path> files) throws IOException {
         for (Path file : files) {
             if (Files.isDirectory(file))
@@ -52,10 +58,13 @@ final class Costs {
                 bytes = in.readNBytes((int) BYTES_MAX);
             }
             boolean isWide = bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe && (bytes[1] & 0xfe) == 0xfe;
-            if (read(new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)) > 0) continue;
-            throw new IOException(
-                    file + " has none of these rows of `quorate bench single` and `quorate bench cluster`: "
-                            + Stream.of(Row.values()).map(Row::title).collect(Collectors.joining(", ")));
+            String text = new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+            Optional<Scalability> its = Scalability.parse(text);
+            if (its.isPresent()) fit = its;
+            if (read(text) > 0 || its.isPresent()) continue;
+            throw new IOException(file
+                    + " has no fit of `quorate bench scale`, and none of these rows of `quorate bench single` and `quorate bench cluster`: "
+                    + Stream.of(Row.values()).map(Row::title).collect(Collectors.joining(", ")));
         }
     }
 
@@ -85,6 +94,15 @@ final class Costs {
     /// Microseconds of all nodes for one request.
     double micros(Row row) {
         return measured.getOrDefault(row, row.published);
+    }
+
+    /// The gain of more nodes.
+    Scalability scalability() {
+        return fit.orElse(PUBLISHED);
+    }
+
+    boolean isScalabilityMeasured() {
+        return fit.isPresent();
     }
 
     boolean isMeasured(Row row) {

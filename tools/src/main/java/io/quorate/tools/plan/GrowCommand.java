@@ -80,10 +80,10 @@ final class GrowCommand extends ReportCommand {
         }
 
         /// The bytes of the busiest node, or of one of the streams that the cluster allows.
-        double serialBytes() {
+        double serialBytes(int streams) {
             DoubleSummaryStatistics sent =
                     sentBytes.values().stream().mapToDouble(Double::doubleValue).summaryStatistics();
-            return Math.max(sent.getMax(), sent.getSum() / Pace.COPIES_AT_ONCE);
+            return Math.max(sent.getMax(), sent.getSum() / streams);
         }
     }
 
@@ -133,14 +133,17 @@ final class GrowCommand extends ReportCommand {
         row.accept("ideal", ideal);
         row.accept("hash mod N", modulo);
 
-        double setUp = Timings.measure(1).copySeconds() * (double) Math.ceilDiv(moves.madeCount, Pace.COPIES_AT_ONCE);
-        Figure idle = Figure.seconds(setUp + moves.serialBytes() / rate);
-        Figure busy = Figure.seconds(setUp + busyMoves.serialBytes() / rate);
+        // Each new node receives as many copies at a time as a small cluster makes.
+        int streams =
+                Math.min(Pace.changesAtOnce(count), Pace.changesAtOnce(1) * (count > from ? count - from : count));
+        double setUp = Timings.measure(1).copySeconds() * (double) Math.ceilDiv(moves.madeCount, streams);
+        Figure idle = Figure.seconds(setUp + moves.serialBytes(streams) / rate);
+        Figure busy = Figure.seconds(setUp + busyMoves.serialBytes(streams) / rate);
         print(report.put("time idle", idle)
                 .put("time under load", busy)
                 .say("From " + from + " to " + count + " nodes, " + Figure.count(moves.madeCount)
                         + " copies are made. That takes at least " + idle + ", or " + busy + " under load.")
-                .say("A node sends " + Figure.bytes(rate) + " a second, and the cluster makes " + Pace.COPIES_AT_ONCE
+                .say("A node sends " + Figure.bytes(rate) + " a second, and the cluster makes " + streams
                         + " copies at a time. Small rows take longer."));
         return 0;
     }

@@ -13,9 +13,6 @@ final class Pace {
     /// The moves of a busy node rest for all but this part of the time.
     private static final int BUSY_PART = 8;
 
-    /// Replica sets that change at a time, in the whole cluster.
-    static final int COPIES_AT_ONCE = ControllerConfig.DEFAULT.setChangesMax();
-
     @Option(
             names = "--move-rate",
             paramLabel = "SIZE",
@@ -29,7 +26,12 @@ final class Pace {
 
     /// The copies that get the full rate when one node is rebuilt from the others.
     static int copiesAtOnce(int nodeCount) {
-        return Math.clamp(nodeCount - 1L, 1, COPIES_AT_ONCE);
+        return Math.clamp(nodeCount - 1L, 1, changesAtOnce(nodeCount));
+    }
+
+    /// Replica sets that change at a time, in a whole cluster.
+    static int changesAtOnce(int nodeCount) {
+        return ControllerConfig.DEFAULT.setChangesAmong(nodeCount);
     }
 
     double bytesPerSecond(ClusterOptions options) throws IOException {

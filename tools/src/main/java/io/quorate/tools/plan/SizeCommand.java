@@ -1,7 +1,9 @@
 package io.quorate.tools.plan;
 
+import io.quorate.bench.scale.Scalability;
 import io.quorate.core.control.Ring;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.membership.Membership;
 import io.quorate.core.table.Durability;
 import io.quorate.core.table.Regions;
 import io.quorate.core.table.Table;
@@ -17,11 +19,13 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -88,7 +92,7 @@ final class SizeCommand extends ReportCommand {
             names = "--bench",
             paramLabel = "FILE",
             description =
-                    "Output of quorate bench cluster or single on such a node; may be repeated (default: the manual's run).")
+                    "Output of quorate bench cluster, single or scale on such a node; may be repeated (default: the manual's run).")
     private List<Path> files = new ArrayList<>();
 
     @Parameters(paramLabel = "OPTION=VALUE", description = "Options of the table, such as n=5.")
@@ -151,7 +155,9 @@ final class SizeCommand extends ReportCommand {
         }
         double data =
                 given.bytes().values().stream().mapToDouble(Double::doubleValue).sum();
-        long forLoad = spread * ((long) Math.ceil(clusterCores / USED / gain) + 1);
+        double work = clusterCores / USED / gain;
+        OptionalLong scaled = nodesFor(work, costs.scalability());
+        long forLoad = spread * (scaled.orElse(Math.max(Membership.MEMBERS_MAX, (long) Math.ceil(work))) + 1);
         long forData = spread * (long) Math.ceil(stored / USED / disk);
         long forNetwork = spread * (long) Math.ceil(carried / USED / network);
         long forCopies = Math.max(
@@ -177,6 +183,10 @@ final class SizeCommand extends ReportCommand {
                         + (serialText == null
                                 ? ". That was measured for reads on two cores; writes may gain less. Measure your nodes with quorate bench cores, and give --serial-share."
                                 : "."));
+        report.put("scalability", costs.scalability().toString())
+                .say("More than three nodes gain by the universal " + costs.scalability() + ", from "
+                        + (costs.isScalabilityMeasured() ? "--bench." : "the manual's run of quorate bench scale.")
+                        + (scaled.isEmpty() ? " By that law no cluster carries this load." : ""));
         Report.Rows rows = report.table("needs", "for", "nodes", "reason");
         rows.add("the load", Figure.count(forLoad), Figure.number(clusterCores) + " busy cores, and one node may fail");
         rows.add("the data", Figure.count(forData), Figure.bytes(stored) + " in all copies");
@@ -192,8 +202,8 @@ final class SizeCommand extends ReportCommand {
                     + " cores busy. A cluster adds failover and copies, and needs " + needed + " nodes.");
         } else {
             report.say("A cluster needs " + Figure.count(needed) + " nodes"
-                    + (needed > Cluster.NODES_MAX
-                            ? ", but has at most " + Figure.count(Cluster.NODES_MAX)
+                    + (needed > Membership.MEMBERS_MAX
+                            ? ", but has at most " + Figure.count(Membership.MEMBERS_MAX)
                                     + ": take larger nodes, or several clusters."
                             : "."));
         }
@@ -207,9 +217,19 @@ final class SizeCommand extends ReportCommand {
         for (Costs.Row row : used)
             basis.add(row.title(), Figure.number(costs.micros(row)), costs.isMeasured(row) ? "--bench" : "the manual");
         print(report.say(
-                "This is an estimate from small GETs and SETs on data in memory, and on three nodes. Large values, transactions, reads from"
-                        + " disk and more nodes cost more: measure before you buy."));
+                "This is an estimate from small GETs and SETs on data in memory. Large values, transactions and reads from"
+                        + " disk cost more: measure before you buy."));
         return 0;
+    }
+
+    /// The fewest nodes that do some work; empty if no number does.
+    ///
+    /// @param work in nodes of a cluster of three, on which the costs were measured
+    private static OptionalLong nodesFor(double work, Scalability law) {
+        if (work <= MEASURED_REPLICAS) return OptionalLong.of((long) Math.ceil(work));
+        return LongStream.rangeClosed(MEASURED_REPLICAS + 1, Cluster.NODES_MAX)
+                .filter(nodes -> Math.min((double) nodes, law.workOf(nodes)) >= work)
+                .findFirst();
     }
 
     /// The cluster with the fewest nodes that gives each table its replicas.

@@ -117,7 +117,7 @@ final class YearCommand extends ReportCommand {
                 .put("fleet", fleet)
                 .put("failover", Figure.seconds(timings.failoverSeconds()));
         if (clusterCount > 1) {
-            report.say("A cluster has at most " + Figure.count(Cluster.NODES_MAX) + " nodes, so this is one of "
+            report.say("The ring places at most " + Figure.count(Cluster.NODES_MAX) + " nodes, so this is one of "
                     + clusterCount + " equal clusters. The figures are those of all together.");
         }
         Report.Rows rows = report.table("figures", "table", "in a year", "estimate", "low", "high");

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.typesafe.config.Config;
 import io.quorate.bench.figures.FigureTable;
+import io.quorate.bench.scale.Scalability;
 import io.quorate.server.QuorateCluster;
 import io.quorate.server.client.RespClient;
-import io.quorate.sim.cluster.moves.ScaleTrial;
+import io.quorate.sim.cluster.scale.ScaleTrial;
 import io.quorate.tools.Run;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -122,15 +123,24 @@ class PlanTest {
                 Files.writeString(folder.resolve("text"), table.text()),
                 Files.writeString(
                         folder.resolve("markdown"), table.markdown().replace("\n", "\r\n"), StandardCharsets.UTF_16));
+        String size = "plan size --writes 100k --cores 4 --serial-share 0 --bench";
+        Path linear = Files.writeString(folder.resolve("linear"), new Scalability(1, 0, 0).toString());
+        Path half = Files.writeString(folder.resolve("half"), new Scalability(0.5, 0, 0).toString());
+        Path capped = Files.writeString(folder.resolve("capped"), new Scalability(1, 0.2, 0).toString());
         for (Path file : files) {
             // 20 busy cores are half of ten nodes, and one more may fail.
-            assertThat(Run.json("plan size --writes 100k --cores 4 --serial-share 0 --bench", file.toString())
+            assertThat(Run.json(size, file.toString(), "--bench", linear.toString())
                             .getInt("nodes"))
                     .isEqualTo(11);
         }
+        String costs = files.getFirst().toString();
+        assertThat(Run.json(size, costs, "--bench", half.toString()).getInt("nodes"))
+                .isEqualTo(21);
+        assertThat(Run.of(size, costs, "--bench", capped.toString()).out().replaceAll("\\s+", " "))
+                .contains("no cluster carries this load", "has at most 128");
         Path other = Files.writeString(folder.resolve("other"), "no table");
         assertThat(Run.of("plan size --writes 1 --bench", other.toString()).err())
-                .contains("has none of these rows");
+                .contains("none of these rows");
     }
 
     @Test

@@ -18,6 +18,9 @@ public final class MembershipChanges implements ClusterWorkload {
 
     private final ClusterRun<NodeProcess> run;
     private final ControlPlaneView<NodeProcess> view;
+    /// Lower seeds are recorded for the rules that they catch, and keep their traces.
+    private static final long KNOWN_SEEDS_MAX = 1_000;
+
     private final Operator<NodeProcess> operator;
 
     /// @param losesFolders see [Operator]
@@ -25,6 +28,7 @@ public final class MembershipChanges implements ClusterWorkload {
         this.run = run;
         view = new ControlPlaneView<>(run.fleet());
         operator = new Operator<>(run, view, cluster::join, rules, losesFolders);
+        if (Math.floorMod(run.seed(), 3) == 0 && run.seed() > KNOWN_SEEDS_MAX) operator.changeWeights();
         cluster.goneIf(operator::isGone);
     }
 

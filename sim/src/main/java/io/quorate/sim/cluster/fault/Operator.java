@@ -4,8 +4,10 @@ import io.quorate.core.control.Change;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.Rearrangement;
 import io.quorate.core.control.ReplicaSet;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.node.admin.MemberRequests;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.control.GovernedProcess;
@@ -38,6 +40,7 @@ public final class Operator<P extends GovernedProcess> {
     /// Mean number of looks until the operator does something.
     private final int whim;
 
+    private boolean changesWeights;
     private final Set<NodeId> gone = new TreeSet<>();
     private final Set<NodeId> leaving = new TreeSet<>();
     /// New nodes, by the node that each is to replace.
@@ -105,7 +108,26 @@ public final class Operator<P extends GovernedProcess> {
             if (isFree) propose(new Change.Admitted(node));
         }
         if (run.isOpen() && chance.oneIn(whim)) act(metadata);
+        if (run.isOpen() && changesWeights && chance.oneIn(4)) weigh();
         run.after(LOOK_NANOS, this::look);
+    }
+
+    /// Has the operator also change weights, and make nodes front ends.
+    void changeWeights() {
+        changesWeights = true;
+    }
+
+    private void weigh() {
+        NodeId node = run.fleet().any(chance);
+        // A node that is to leave later would not be counted as gone.
+        boolean mayBeZero = leaving.isEmpty() && gone.isEmpty() && successors.isEmpty();
+        int weight = mayBeZero && chance.oneIn(2) ? 0 : 1 + chance.below(4);
+        run.fleet()
+                .process(node)
+                .ifPresent(process -> process.node().members().ask(new Rearrangement.Weigh(node, weight), outcome -> {
+                    if (outcome instanceof MemberRequests.Outcome.Begun)
+                        run.count(weight == 0 ? "a node becomes a front end" : "a node gets another weight");
+                }));
     }
 
     /// Makes replicas move: a node joins, replaces another one, or leaves.

@@ -125,6 +125,7 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
 
     private boolean isCalm;
     private boolean isPowerLost;
+    private boolean hasAmpleBuffers;
     private int moveCount;
 
     /// Shards of the processes that start now; 0 until it is chosen.
@@ -344,6 +345,20 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
     public void useShards(int first, int later) {
         shardCount = first;
         shardCountMax = later;
+    }
+
+    /// See [#hasAmpleBuffers]; before the nodes start.
+    public void useAmpleBuffers() {
+        hasAmpleBuffers = true;
+    }
+
+    @Override
+    public boolean hasAmpleBuffers() {
+        return hasAmpleBuffers;
+    }
+
+    public long seed() {
+        return seed;
     }
 
     public void addShards() {

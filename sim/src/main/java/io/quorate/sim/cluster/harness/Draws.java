@@ -36,6 +36,12 @@ public final class Draws {
     /// Largest error of a wall clock that is right.
     public static final long WALL_RIGHT_NANOS = 10_000_000;
 
+    /// Sizes for measurements, which no turn fills.
+    public static final CommitLogConfig AMPLE_LOG = new CommitLogConfig(1 << 20, 256 << 10, 2);
+
+    public static final ShardConfig AMPLE_SHARD =
+            new ShardConfig(ShardConfig.Durability.FSYNC, 10_000_000, 10_000_000, 1 << 20, Duration.ofSeconds(1));
+
     private Draws() {}
 
     /// Number of nodes at the start of a run.

@@ -40,6 +40,11 @@ public interface Surroundings {
         return false;
     }
 
+    /// True if nodes have buffers that are not drawn, and never in the way.
+    default boolean hasAmpleBuffers() {
+        return false;
+    }
+
     /// The region of a node; empty for none.
     default String region(NodeId node) {
         return "";

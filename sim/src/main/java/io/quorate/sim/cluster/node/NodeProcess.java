@@ -137,15 +137,20 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
                         setup(),
                         settings.partitioning(),
                         settings.route(),
-                        Draws.shard(chance),
+                        env.around().hasAmpleBuffers() ? Draws.AMPLE_SHARD : Draws.shard(chance),
                         commands,
                         (_, _, _, _, _) -> thread.executed(),
                         settings.rules()),
                 new NodePorts(
-                        env,
+                        env.on(thread),
                         shardEnv,
                         drive.store(),
-                        listener -> new CommitLog(drive.disk(), Draws.log(chance), recovered, Rules.ALL, listener),
+                        listener -> new CommitLog(
+                                drive.disk(),
+                                env.around().hasAmpleBuffers() ? Draws.AMPLE_LOG : Draws.log(chance),
+                                recovered,
+                                Rules.ALL,
+                                listener),
                         users,
                         mail.of(number),
                         () -> ++connectionCount),
@@ -274,7 +279,10 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
     public void receive(NodeId from, byte[] frame) {
         // The first shard passes the frames of the others on, unless they would then wait for its work.
         SimShard to = shards.get(shards.getFirst().thread().hasCosts() ? ShardNumber.receiverOf(frame) : ShardId.FIRST);
-        to.thread().run(() -> to.node().receive(from, frame));
+        to.thread().run(() -> {
+            to.thread().receivedFrame();
+            to.node().receive(from, frame);
+        });
     }
 
     @Override

@@ -12,18 +12,23 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A connection to the plain port of one shard, which stays open and has no time limit.
+/// A connection to one shard, which stays open and has no time limit.
 public final class OpenConnection implements Client {
     private final NodeProcess process;
     private final SimShard shard;
     private final ArrayDeque<Consumer<Reply>> awaited = new ArrayDeque<>();
     private @Nullable Connection connection;
 
+    /// A connection to the plain port.
     public OpenConnection(NodeProcess process, SimShard shard, int database) {
+        this(process, shard, database, Connection.Kind.PLAIN);
+    }
+
+    public OpenConnection(NodeProcess process, SimShard shard, int database, Connection.Kind kind) {
         this.process = process;
         this.shard = shard;
         process.life().after(0, () -> {
-            connection = process.connect(shard, this, Connection.Kind.PLAIN);
+            connection = process.connect(shard, this, kind);
             connection.select(database);
         });
     }

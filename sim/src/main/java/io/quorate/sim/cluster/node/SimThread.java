@@ -1,19 +1,27 @@
 package io.quorate.sim.cluster.node;
 
 import io.quorate.core.table.UseReport;
+import io.quorate.sim.cluster.harness.SimNodeEnv;
 import io.quorate.sim.machine.Life;
 import java.util.ArrayDeque;
 
 /// The processor time of a shard's thread, which has a core to itself. Requests, frames and mail wait until the work
 /// before them is paid for. Work is free unless a story sets [Costs].
-public final class SimThread {
+public final class SimThread implements SimNodeEnv.Worker {
     /// The time that work takes.
     ///
     /// @param clientNanos to read a client's request, to forward it if need be, and to write its reply
     /// @param commandNanos to carry a command out
     /// @param entryNanos to apply an entry of a log, on each replica
-    public record Costs(long clientNanos, long commandNanos, long entryNanos) {
+    /// @param frameNanos to send a frame, and to receive one. Above 0, timers wait for the thread, too: a turn then
+    ///     takes all input that has arrived during the last one, as in production
+    public record Costs(long clientNanos, long commandNanos, long entryNanos, long frameNanos) {
         static final Costs NONE = new Costs(0, 0, 0);
+
+        /// Costs with free frames.
+        public Costs(long clientNanos, long commandNanos, long entryNanos) {
+            this(clientNanos, commandNanos, entryNanos, 0);
+        }
     }
 
     private final Life life;
@@ -25,6 +33,10 @@ public final class SimThread {
     private long workNanos;
 
     private long measuredNanos;
+
+    private long totalNanos;
+    private long frameCount;
+    private long frameBytes;
 
     SimThread(Life life) {
         this.life = life;
@@ -57,6 +69,37 @@ public final class SimThread {
         if (!waiting.isEmpty()) life.after(busyUntilNanos - life.nowNanos(), this::goOn);
     }
 
+    @Override
+    public void timed(Runnable task) {
+        if (costs.frameNanos() == 0) task.run();
+        else run(task);
+    }
+
+    @Override
+    public void sent(int bytes) {
+        frameCount++;
+        frameBytes += bytes;
+        work(costs.frameNanos());
+    }
+
+    void receivedFrame() {
+        work(costs.frameNanos());
+    }
+
+    /// The processor time of all work so far.
+    public long totalNanos() {
+        return totalNanos;
+    }
+
+    /// The frames that were sent so far.
+    public long frameCount() {
+        return frameCount;
+    }
+
+    public long frameBytes() {
+        return frameBytes;
+    }
+
     void received() {
         work(costs.clientNanos());
     }
@@ -71,6 +114,7 @@ public final class SimThread {
 
     private void work(long nanos) {
         workNanos += nanos;
+        totalNanos += nanos;
         busyUntilNanos = Math.max(busyUntilNanos, life.nowNanos()) + nanos;
     }
 

@@ -1,4 +1,4 @@
-package io.quorate.sim.cluster.moves;
+package io.quorate.sim.cluster.scale;
 
 import io.quorate.core.control.Change;
 import io.quorate.core.control.Controller;
@@ -29,6 +29,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
@@ -85,7 +86,16 @@ public final class ScaleTrial {
         return Draws.newcomer(new NodeId(number), 1);
     }
 
-    /// Forms the cluster, adds a node, fails one, and removes it.
+    /// The replicas of the fullest node of a new cluster once that is balanced, as a multiple of the mean.
+    public double fullestOnceBalanced() {
+        var _ = settle("formed");
+        int most = settle("balanced", new EvenLoads()::next).replicasMax();
+        int[] all = {0};
+        metadata.placements().forEach((_, state) -> all[0] += state.current().size());
+        return (double) most * nodeCount / all[0];
+    }
+
+    /// Forms the cluster, adds a node, fails one, removes it, and balances the rest.
     ///
     /// @throws IllegalStateException if a partition is left without a leader, or the controller never rests
     public void run(Consumer<Step> report) {
@@ -99,6 +109,7 @@ public final class ScaleTrial {
         make(new Change.Leaving(lost));
         report.accept(settle("it is removed"));
         if (metadata.members().isPresent(lost)) throw new IllegalStateException(lost + " has not left");
+        report.accept(settle("balanced", new EvenLoads()::next));
     }
 
     private void make(Change change) {
@@ -109,6 +120,11 @@ public final class ScaleTrial {
     }
 
     private Step settle(String event) {
+        return settle(event, _ -> List.of());
+    }
+
+    /// @param balancer gives further changes whenever the controller has none
+    private Step settle(String event, Function<Metadata, List<Change>> balancer) {
         List<Change> changes = new ArrayList<>();
         List<Long> decisionNanos = new ArrayList<>();
         long changeNanos = 0;
@@ -124,7 +140,13 @@ public final class ScaleTrial {
             changes.addAll(decisions.changes());
             ready.clear();
             decisions.handOvers().forEach(wish -> ready.put(wish.partition(), wish.successor()));
-            quiet = decisions.changes().isEmpty() && ready.isEmpty() ? quiet + 1 : 0;
+            boolean isIdle = decisions.changes().isEmpty() && ready.isEmpty();
+            List<Change> pins = isIdle ? balancer.apply(metadata) : List.of();
+            began = stopwatch.getAsLong();
+            pins.forEach(this::make);
+            changeNanos += stopwatch.getAsLong() - began;
+            changes.addAll(pins);
+            quiet = isIdle && pins.isEmpty() ? quiet + 1 : 0;
             nowNanos += quiet == 0 ? ROUND_NANOS : QUIET_NANOS;
             if (quiet == 0 && ++rounds > ROUNDS_MAX)
                 throw new IllegalStateException(event + ": the controller does not come to rest");

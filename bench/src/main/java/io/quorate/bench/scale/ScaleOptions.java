@@ -1,0 +1,46 @@
+package io.quorate.bench.scale;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeSet;
+
+/// The options of [ScaleBenchmark].
+///
+/// @param launcher path of the script `quorate`
+/// @param realCounts the sizes of the real clusters; none if only the simulator is to run
+/// @param simulatedCounts those of the simulated ones
+/// @param rate writes a second for each real node
+/// @param burst writes for each node that are sent together
+/// @param warmUpWrites writes for each node before the first window
+/// @param folder for the nodes' data; decides which disk is measured
+public record ScaleOptions(
+        String launcher,
+        List<Integer> realCounts,
+        List<Integer> simulatedCounts,
+        int rate,
+        int burst,
+        int warmUpWrites,
+        Duration window,
+        Path folder) {
+    /// @throws IllegalArgumentException if a number is out of its range
+    public ScaleOptions {
+        realCounts = counts("--nodes", realCounts, 16);
+        simulatedCounts = counts("--simulated", simulatedCounts, 128);
+        require(!realCounts.isEmpty() || !simulatedCounts.isEmpty(), "--nodes or --simulated", "other than 0");
+        require(rate >= 1, "--rate", "at least 1");
+        require(burst >= 1 && burst <= 1_024, "--burst", "from 1 to 1024");
+        require(warmUpWrites >= 0, "--warm-up-writes", "at least 0");
+        require(window.toMillis() >= 100, "--window", "at least 0.1");
+    }
+
+    private static List<Integer> counts(String option, List<Integer> given, int max) {
+        if (given.equals(List.of(0))) return List.of();
+        require(given.stream().allMatch(count -> count >= 3 && count <= max), option, "from 3 to " + max + ", or 0");
+        return List.copyOf(new TreeSet<>(given));
+    }
+
+    private static void require(boolean holds, String option, String range) {
+        if (!holds) throw new IllegalArgumentException(option + " must be " + range);
+    }
+}

@@ -1,0 +1,116 @@
+package io.quorate.cli;
+
+import io.quorate.bench.scale.ScaleBenchmark;
+import io.quorate.bench.scale.ScaleOptions;
+import io.quorate.bench.scale.Usage;
+import io.quorate.sim.cluster.scale.LoadTrial;
+import io.quorate.sim.cluster.scale.ScaleTrial;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `quorate bench scale`.
+@Command(
+        name = "scale",
+        description = {
+            "Gives each node the same load, and counts the work for a write in real and simulated clusters of several"
+                    + " sizes. Predicts their capacity.",
+            "Status 1 if a target is missed."
+        },
+        mixinStandardHelpOptions = true,
+        sortOptions = false)
+final class ScaleCommand implements Callable<Integer> {
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            split = ",",
+            description = "Sizes of the real clusters, or 0 for none (default: 3,6,9).")
+    private List<Integer> realCounts = List.of(3, 6, 9);
+
+    @Option(
+            names = "--simulated",
+            paramLabel = "N",
+            split = ",",
+            description = "Sizes of the simulated clusters, or 0 for none (default: 3,9,36,100).")
+    private List<Integer> simulatedCounts = List.of(3, 9, 36, 100);
+
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            description = "Writes a second for each real node (default: ${DEFAULT-VALUE}).")
+    private int rate = 1_000;
+
+    @Option(
+            names = "--burst",
+            paramLabel = "N",
+            description = "Writes for each real node that are sent together (default: ${DEFAULT-VALUE}).")
+    private int burst = 64;
+
+    @Option(
+            names = "--warm-up-writes",
+            paramLabel = "N",
+            description = "Writes for each real node before the first window (default: ${DEFAULT-VALUE}).")
+    private int warmUpWrites = 100_000;
+
+    @Option(names = "--window", paramLabel = "SECONDS", description = "Length of a window (default: ${DEFAULT-VALUE}).")
+    private double windowSeconds = 5;
+
+    @Option(
+            names = "--folder",
+            paramLabel = "DIR",
+            description = "Folder for the nodes' data (default: a temporary folder).")
+    private @Nullable Path folder;
+
+    @Override
+    @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
+    public Integer call() throws IOException {
+        var options = new ScaleOptions(
+                BenchCommand.launcher(),
+                realCounts,
+                simulatedCounts,
+                rate,
+                burst,
+                warmUpWrites,
+                Duration.ofMillis(Math.round(windowSeconds * 1_000)),
+                BenchCommand.folder(folder));
+        return new ScaleBenchmark(options, new Trials(), System.out, System.err).run() ? 0 : 1;
+    }
+
+    private static final class Trials implements ScaleBenchmark.Simulator {
+        /// The most that a table can have.
+        private static final int PARTITIONS = 16_384;
+
+        @Override
+        public int rate() {
+            return LoadTrial.RATE;
+        }
+
+        @Override
+        public Result run(int nodeCount) {
+            var trial = new LoadTrial(nodeCount);
+            LoadTrial.Work work = trial.writes();
+            return new Result(
+                    new Usage(
+                            nodeCount,
+                            work.cpuMicros(),
+                            work.cpuMicros(),
+                            "shard",
+                            work.frames(),
+                            work.bytes(),
+                            work.syncs()),
+                    LoadTrial.partitionCount(nodeCount),
+                    nodeCount > 3 ? Optional.of(trial.repair()) : Optional.empty());
+        }
+
+        @Override
+        public double fullest(int nodeCount) {
+            return new ScaleTrial(nodeCount, PARTITIONS, System::nanoTime).fullestOnceBalanced();
+        }
+    }
+}
