@@ -8,7 +8,7 @@ fresh_storms=all=150,transactions=100,moves=100,programs=100,node=1000,log=500,c
 # The first fixed seed. The tests of `sim` run lower ones.
 first_seed=1001
 
-soak_groups="seeds faults release batch"
+soak_groups="seeds faults release batch chaos"
 without_spark='!spark,!jobs,!examples/daily-report'
 storm_log=$root/target/storms.log
 lint_log=$root/target/lint.log

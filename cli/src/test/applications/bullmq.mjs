@@ -3,7 +3,7 @@
 import { Queue, Worker } from 'bullmq';
 import { complain, isFaulty, Jobs, port } from './work.mjs';
 
-const connection = { host: '127.0.0.1', port };
+const connection = { host: process.env.NODE_ADDRESS ?? '127.0.0.1', port };
 const jobs = new Jobs();
 const recovery = isFaulty ? { lockDuration: 5_000, stalledInterval: 2_000, maxStalledCount: 100 } : {};
 

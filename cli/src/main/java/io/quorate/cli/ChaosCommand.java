@@ -1,12 +1,14 @@
 package io.quorate.cli;
 
 import io.quorate.cli.chaos.ChaosRun;
+import io.quorate.cli.chaos.RealSizeRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,7 @@ import picocli.CommandLine.ParameterException;
         sortOptions = false)
 final class ChaosCommand implements Callable<Integer> {
     private static final int MINUTES_MAX = 10_000;
+    private static final int DATA_MEGABYTES_MAX = 100_000;
 
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec;
@@ -41,18 +44,47 @@ final class ChaosCommand implements Callable<Integer> {
             description = "Repeats the faults of an earlier run; their timing on the machine still differs.")
     private @Nullable Long seed;
 
+    @Option(
+            names = "--real-size",
+            description = "Five nodes with two shards each, and data of three times their memory in tables of every"
+                    + " kind, beside a job queue, a console and backups. Nodes also die for long, lose or fill their"
+                    + " disks, join and leave. Needs a checkout, Node.js and SeaweedFS.")
+    private boolean isRealSize;
+
+    @Option(
+            names = "--data-mib",
+            paramLabel = "N",
+            description = "One copy of the data with --real-size (default: " + RealSizeRun.USUAL_DATA_MEGABYTES + ").")
+    private @Nullable Integer dataMegabytes;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (minutes < 1 || minutes > MINUTES_MAX) {
             throw new ParameterException(
                     spec.commandLine(), "--minutes: " + minutes + " (must be 1 to " + MINUTES_MAX + ")");
         }
+        if (dataMegabytes != null && (!isRealSize || dataMegabytes < 1 || dataMegabytes > DATA_MEGABYTES_MAX)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--data-mib: " + dataMegabytes + " (must be 1 to " + DATA_MEGABYTES_MAX + ", with --real-size)");
+        }
         var out = spec.commandLine().getOut();
         long drawn = seed == null ? System.nanoTime() : seed;
         Path folder = Files.createTempDirectory("quorate-chaos-");
         out.println("seed " + drawn + "; the nodes' output is in " + folder);
         out.flush();
-        List<String> wrong = new ChaosRun(Duration.ofMinutes(minutes), drawn, folder, out).run();
+        List<String> wrong = isRealSize
+                ? new RealSizeRun(
+                                Duration.ofMinutes(minutes),
+                                Objects.requireNonNullElse(dataMegabytes, RealSizeRun.USUAL_DATA_MEGABYTES),
+                                drawn,
+                                Path.of(BenchCommand.launcher())
+                                        .toAbsolutePath()
+                                        .resolveSibling(""),
+                                folder,
+                                out)
+                        .run()
+                : new ChaosRun(Duration.ofMinutes(minutes), drawn, folder, out).run();
         out.println();
         if (wrong.isEmpty()) {
             remove(folder);

@@ -9,7 +9,6 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +22,9 @@ import java.util.stream.IntStream;
 /// The process of one node is not restarted during the second half, so that its resource usage can be compared.
 public final class ChaosRun {
     private static final int NODES = 3;
+
+    /// Enough for the data of a run, whose keys are deleted continually.
+    private static final int DISK_MEGABYTES = 1_024;
     /// Replies between two faults, as proof that clients are served.
     private static final long ANSWERS = 500;
 
@@ -56,7 +58,7 @@ public final class ChaosRun {
     ///
     /// @return the failed checks; empty if all passed
     public List<String> run() throws IOException, InterruptedException {
-        try (var around = Surroundings.open(NODES, folder)) {
+        try (var around = Surroundings.open(NODES, DISK_MEGABYTES, folder)) {
             around.whyNot().ifPresent(why -> say("no network faults and no loss of power: " + why));
             try (var cluster = ClusterProcesses.start(around.sites(), folder, Resources.MEASURABLE)) {
                 torment(cluster, around);
@@ -111,7 +113,7 @@ public final class ChaosRun {
 
     private void round(ClusterProcesses cluster, Surroundings around, ClusterWorkload workload, boolean isWatching)
             throws IOException, InterruptedException {
-        Fault fault = drawn(around);
+        Fault fault = Fault.drawn(random, around);
         boolean isSpared = isWatching && fault.effect() == Fault.Effect.ENDS;
         List<Integer> nodes = victims(cluster, isSpared);
         counts.merge(fault, 1, Integer::sum);
@@ -139,18 +141,6 @@ public final class ChaosRun {
                 fault.of(nodes),
                 silence.toMillis() / 1e3,
                 found.isEmpty() ? "" : "; WRONG:\n  " + String.join("\n  ", found)));
-    }
-
-    private Fault drawn(Surroundings around) {
-        List<Fault> possible = Arrays.stream(Fault.values())
-                .filter(fault -> !fault.isPrivileged() || around.whyNot().isEmpty())
-                .toList();
-        int drawn = random.nextInt(possible.stream().mapToInt(Fault::weight).sum());
-        for (Fault fault : possible) {
-            drawn -= fault.weight();
-            if (drawn < 0) return fault;
-        }
-        throw new IllegalStateException("the weights have changed");
     }
 
     /// Chooses the affected nodes: mostly one, and in half of these cases the controller; sometimes two or all.

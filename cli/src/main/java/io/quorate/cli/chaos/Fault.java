@@ -3,7 +3,9 @@ package io.quorate.cli.chaos;
 import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.cli.cluster.Hosts;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
 /// A fault that is applied to some nodes of a cluster and ended after a while.
@@ -122,12 +124,22 @@ enum Fault {
         return effect;
     }
 
-    int weight() {
-        return weight;
+    /// One of the faults that the surroundings allow.
+    static Fault drawn(SplittableRandom random, Surroundings around) {
+        List<Fault> possible = Arrays.stream(values())
+                .filter(fault -> !fault.isPrivileged() || around.whyNot().isEmpty())
+                .toList();
+        int drawn =
+                random.nextInt(possible.stream().mapToInt(fault -> fault.weight).sum());
+        for (Fault fault : possible) {
+            drawn -= fault.weight;
+            if (drawn < 0) return fault;
+        }
+        throw new IllegalStateException("the weights have changed");
     }
 
     /// True if the fault needs our own network namespaces or disks.
-    boolean isPrivileged() {
+    private boolean isPrivileged() {
         return effect == Effect.CUTS || this == POWER;
     }
 

@@ -15,9 +15,6 @@ import java.util.stream.IntStream;
 /// The hosts and disks of a cluster's nodes: network namespaces and file systems of our own if that is allowed,
 /// otherwise this machine's, which cannot fail.
 final class Surroundings implements AutoCloseable {
-    /// Enough for the data of a run, whose keys are deleted continually.
-    private static final int DISK_MEGABYTES = 1_024;
-
     private final int count;
     private final Path folder;
     private final Optional<Hosts> hosts;
@@ -34,10 +31,10 @@ final class Surroundings implements AutoCloseable {
     }
 
     /// @param folder for the data, if there are no disks of our own
-    static Surroundings open(int count, Path folder) throws IOException {
+    static Surroundings open(int count, int diskMegabytes, Path folder) throws IOException {
         List<MountedDisk> disks = new ArrayList<>();
         try {
-            for (int node = 0; node < count; node++) disks.add(MountedDisk.ext4(DISK_MEGABYTES));
+            for (int node = 0; node < count; node++) disks.add(MountedDisk.ext4(diskMegabytes));
             return new Surroundings(count, folder, Optional.of(Hosts.open(count)), disks, Optional.empty());
         } catch (NotPrivilegedException refused) {
             for (MountedDisk disk : disks) disk.close();
@@ -54,6 +51,11 @@ final class Surroundings implements AutoCloseable {
     /// The site of each node.
     List<Site> sites() {
         return IntStream.range(0, count).mapToObj(this::site).toList();
+    }
+
+    /// The address at which the nodes reach this machine.
+    String ownAddress() {
+        return hosts.map(Hosts::ownAddress).orElse("127.0.0.1");
     }
 
     private Site site(int node) {

@@ -34,6 +34,9 @@ public final class ClusterProcesses implements AutoCloseable {
 
     private static final String BEGINS_WHOLE = "--set=initial-partitions=0";
 
+    /// Stands among the options, in place of [#SMALL].
+    private static final String USUAL_BUFFERS = "usual buffers";
+
     /// JVM flags for nodes that run only for seconds: compile once, and quickly.
     public static final List<String> BRIEF = List.of("-XX:TieredStopAtLevel=1");
 
@@ -122,6 +125,16 @@ public final class ClusterProcesses implements AutoCloseable {
         return start(local(count, folder), folder, BRIEF, options, System.getProperty("java.class.path"));
     }
 
+    /// Starts a cluster with the default layout and the default buffers, and waits until it serves.
+    ///
+    /// @param options further options of `quorate start`
+    public static ClusterProcesses startAsUsersDo(List<Site> sites, Path logs, List<String> flags, List<String> options)
+            throws IOException {
+        List<String> all = Stream.concat(Stream.of(BEGINS_WHOLE, USUAL_BUFFERS), options.stream())
+                .toList();
+        return start(sites, logs, flags, all, System.getProperty("java.class.path"));
+    }
+
     private static List<Site> local(int count, Path folder) {
         return IntStream.range(0, count)
                 .mapToObj(node -> Site.local(folder.resolve(name(node))))
@@ -188,6 +201,11 @@ public final class ClusterProcesses implements AutoCloseable {
         return new InetSocketAddress(sites.get(node).address(), port(node));
     }
 
+    /// The data folder of a node.
+    public Path data(int node) {
+        return sites.get(node).data();
+    }
+
     /// The port of a node for operators.
     public AdminPort admin(int node) {
         return new AdminPort(sites.get(node).address(), ports.get(node).admin());
@@ -240,7 +258,7 @@ public final class ClusterProcesses implements AutoCloseable {
         if (classPaths[node].equals(System.getProperty("java.class.path")) && !options.contains(BEGINS_WHOLE))
             words.addAll(List.of("--set=initial-partitions=64", "--set=gather=manual"));
         words.addAll(options);
-        for (String assignment : SMALL) words.add("--set=" + assignment);
+        if (!words.remove(USUAL_BUFFERS)) for (String assignment : SMALL) words.add("--set=" + assignment);
         nodes[node] = NodeProcess.start(site.before(), flags, classPaths[node], words, log(node), _ -> {});
     }
 
@@ -251,7 +269,8 @@ public final class ClusterProcesses implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
-    private Path log(int node) {
+    /// The file with the output of all processes of a node.
+    public Path log(int node) {
         return logs.resolve(name(node) + ".log");
     }
 

@@ -41,6 +41,11 @@ public final class ClusterWorkload implements AutoCloseable {
     private static final List<String> REFUSALS =
             List.of("TRYAGAIN ", "NOQUORUM ", "CLUSTERDOWN ", "OVERLOADED ", "LOADING ", "MISCONF ");
 
+    /// True for an error that guarantees that the request had no effect.
+    public static boolean isRefusal(String error) {
+        return REFUSALS.stream().anyMatch(error::startsWith);
+    }
+
     /// Number of requests by outcome.
     ///
     /// @param answered executed as requested
@@ -61,7 +66,8 @@ public final class ClusterWorkload implements AutoCloseable {
     /// Finished episodes that are not checked yet.
     private final Deque<Episode> over = new ArrayDeque<>();
 
-    private Episode current = new Episode("0");
+    private final List<String> tables;
+    private Episode current;
     private long answered;
     private long refused;
     private long uncertain;
@@ -77,8 +83,10 @@ public final class ClusterWorkload implements AutoCloseable {
 
     private volatile long busyUntilNanos = System.nanoTime();
 
-    private ClusterWorkload(ClusterProcesses cluster, int ballastBytes) {
+    private ClusterWorkload(ClusterProcesses cluster, int ballastBytes, List<String> tables) {
         this.cluster = cluster;
+        this.tables = tables;
+        current = new Episode("0", tables);
         ballast = "-".repeat(ballastBytes);
     }
 
@@ -91,7 +99,17 @@ public final class ClusterWorkload implements AutoCloseable {
     ///
     /// @param ballastBytes approximate length of the values, to fill a disk
     static ClusterWorkload start(ClusterProcesses cluster, SplittableRandom random, int ballastBytes) {
-        var workload = new ClusterWorkload(cluster, ballastBytes);
+        return start(new ClusterWorkload(cluster, ballastBytes, List.of("")), random);
+    }
+
+    /// Like [#start(ClusterProcesses, SplittableRandom)], in several linearizable tables.
+    ///
+    /// @param tables the beginnings of their keys, such as `orders:`
+    public static ClusterWorkload start(ClusterProcesses cluster, SplittableRandom random, List<String> tables) {
+        return start(new ClusterWorkload(cluster, 0, tables), random);
+    }
+
+    private static ClusterWorkload start(ClusterWorkload workload, SplittableRandom random) {
         for (int client = 0; client < CLIENTS; client++) {
             int number = client;
             SplittableRandom own = random.split();
@@ -109,7 +127,7 @@ public final class ClusterWorkload implements AutoCloseable {
     /// Switches to new keys, so that uncertain outcomes do not accumulate.
     public synchronized void use(String prefix) {
         over.add(current);
-        current = new Episode(prefix);
+        current = new Episode(prefix, tables);
     }
 
     /// Waits until this many more requests are answered.
@@ -280,7 +298,7 @@ public final class ClusterWorkload implements AutoCloseable {
             return true;
         }
         if (reply instanceof Refused(String why)) errors.add(why.split(" ", 2)[0]);
-        if (reply instanceof Refused(String why) && REFUSALS.stream().anyMatch(why::startsWith)) {
+        if (reply instanceof Refused(String why) && isRefusal(why)) {
             request.episode().refused(request.sent());
             refused++;
             return false;

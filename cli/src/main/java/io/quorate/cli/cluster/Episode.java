@@ -30,17 +30,20 @@ final class Episode {
     private static final int SHOWN = 10;
 
     private final String prefix;
+    private final List<String> tables;
     private final History<Register.Operation, Register.Result> registers = new History<>();
     private final History<Counter.Operation, Long> counters = new History<>();
     private int underWay;
 
     /// @param prefix part of the keys' names, after the kind
-    Episode(String prefix) {
+    /// @param tables the beginnings of keys, such as `orders:`, which are used in turn
+    Episode(String prefix, List<String> tables) {
         this.prefix = prefix;
+        this.tables = tables;
     }
 
     String key(String kind, long number) {
-        return kind + ":" + prefix + ":" + number;
+        return tables.get((int) (number % tables.size())) + kind + ":" + prefix + ":" + number;
     }
 
     // ---- What clients do ----

@@ -95,6 +95,11 @@ public final class Hosts implements AutoCloseable {
         return network + "." + (host + 1);
     }
 
+    /// The address at which the hosts reach this machine.
+    public String ownAddress() {
+        return network + "." + OWN;
+    }
+
     /// The words that run a command on a host.
     ///
     /// Not `ip netns exec`, which gives the command its own mounts: it would not follow those of a [MountedDisk].

@@ -7,23 +7,24 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /// Runs short commands of the operating system, most of which need root.
-final class SystemCommand {
+public final class SystemCommand {
     private static final long SECONDS_MAX = 60;
 
     private SystemCommand() {}
 
     /// Runs a command.
     ///
+    /// @return its output
     /// @throws IOException with the command's output, if it fails
-    static void run(List<String> command) throws IOException {
-        run(command, "");
+    public static String run(List<String> command) throws IOException {
+        return run(command, "");
     }
 
     /// Runs a command with input.
     ///
     /// @param input its standard input
     /// @throws IOException with the command's output, if it fails
-    static void run(List<String> command, String input) throws IOException {
+    static String run(List<String> command, String input) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try {
             try (OutputStream in = process.getOutputStream()) {
@@ -35,6 +36,7 @@ final class SystemCommand {
             }
             String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (process.exitValue() != 0) throw new IOException(String.join(" ", command) + ": " + said);
+            return said;
         } catch (InterruptedException interrupt) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", interrupt);

@@ -3,6 +3,7 @@ package io.quorate.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.cli.cluster.S3Server;
 import io.quorate.server.Node;
 import io.quorate.server.QuorateCluster;
 import io.quorate.server.StartException;

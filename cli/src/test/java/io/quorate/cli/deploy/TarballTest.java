@@ -2,7 +2,7 @@ package io.quorate.cli.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.backup.S3Server;
+import io.quorate.cli.cluster.S3Server;
 import io.quorate.cli.status.AdminPort;
 import io.quorate.server.QuorateCluster;
 import io.quorate.server.client.RespClient;

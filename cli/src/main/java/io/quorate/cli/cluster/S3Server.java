@@ -1,4 +1,4 @@
-package io.quorate.cli.backup;
+package io.quorate.cli.cluster;
 
 import io.quorate.server.config.FreePorts;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/// SeaweedFS as an S3 server on loopback, with one bucket.
+/// SeaweedFS as an S3 server on this machine, with one bucket.
 public final class S3Server implements AutoCloseable {
     public static final String BUCKET = "backups";
 
@@ -29,9 +29,9 @@ public final class S3Server implements AutoCloseable {
     private final URI endpoint;
     private final S3Client client;
 
-    private S3Server(Process process, int port) {
+    private S3Server(Process process, String address, int port) {
         this.process = process;
-        endpoint = URI.create("http://127.0.0.1:" + port);
+        endpoint = URI.create("http://" + address + ":" + port);
         client = S3Client.builder()
                 .endpointOverride(endpoint)
                 .region(Region.US_EAST_1)
@@ -43,8 +43,13 @@ public final class S3Server implements AutoCloseable {
                 .build();
     }
 
-    /// Starts the server, and waits until it stores objects.
+    /// Starts the server on loopback, and waits until it stores objects.
     public static S3Server start(Path folder) throws IOException {
+        return start(folder, "127.0.0.1");
+    }
+
+    /// @param address one that only this machine reaches, such as [Hosts#ownAddress]
+    public static S3Server start(Path folder, String address) throws IOException {
         Path users = Files.writeString(
                 Files.createDirectories(folder).resolve("users.json"),
                 "{\"identities\": [{\"name\": \"test\", \"credentials\": [{\"accessKey\": \"" + KEY
@@ -55,12 +60,12 @@ public final class S3Server implements AutoCloseable {
                 "weed",
                 "server",
                 "-dir=" + folder,
-                "-ip=127.0.0.1",
-                "-ip.bind=127.0.0.1",
+                "-ip=" + address,
+                "-ip.bind=" + address,
                 "-master.telemetry=false",
                 "-master.peers=none",
                 "-master.volumeSizeLimitMB=256",
-                "-volume.max=50",
+                "-volume.max=200",
                 "-s3",
                 "-s3.config=" + users,
                 "-s3.port=" + port,
@@ -82,10 +87,11 @@ public final class S3Server implements AutoCloseable {
                     .redirectOutput(log.toFile())
                     .start();
         } catch (IOException missing) {
-            throw new IOException("weed of SeaweedFS does not start; .ci/run installs what tests need", missing);
+            throw new IOException(
+                    "weed of SeaweedFS does not start; install it from conda-forge, as .ci/install does", missing);
         }
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-        var server = new S3Server(process, port);
+        var server = new S3Server(process, address, port);
         while (!server.isReady())
             if (!process.isAlive() || Thread.interrupted())
                 throw new IOException("weed has not started:\n" + Files.readString(log));
@@ -109,31 +115,31 @@ public final class S3Server implements AutoCloseable {
                 "AWS_ENDPOINT_URL", endpoint.toString(), "AWS_ACCESS_KEY_ID", KEY, "AWS_SECRET_ACCESS_KEY", SECRET);
     }
 
-    int port() {
+    public int port() {
         return endpoint.getPort();
     }
 
     /// The same as system properties.
-    Map<String, String> properties() {
+    public Map<String, String> properties() {
         return Map.of("aws.endpointUrl", endpoint.toString(), "aws.accessKeyId", KEY, "aws.secretAccessKey", SECRET);
     }
 
-    List<String> keys(String prefix) {
+    public List<String> keys(String prefix) {
         return client.listObjectsV2Paginator(request -> request.bucket(BUCKET).prefix(prefix)).contents().stream()
                 .map(S3Object::key)
                 .toList();
     }
 
-    void put(String key, byte[] content) {
+    public void put(String key, byte[] content) {
         client.putObject(request -> request.bucket(BUCKET).key(key), RequestBody.fromBytes(content));
     }
 
-    byte[] get(String key) {
+    public byte[] get(String key) {
         return client.getObjectAsBytes(request -> request.bucket(BUCKET).key(key))
                 .asByteArray();
     }
 
-    void delete(String key) {
+    public void delete(String key) {
         client.deleteObject(request -> request.bucket(BUCKET).key(key));
     }
 

@@ -1,0 +1,129 @@
+package io.quorate.cli.chaos;
+
+import io.quorate.cli.cluster.ClusterProcesses;
+import io.quorate.cli.cluster.ClusterWorkload;
+import io.quorate.cli.status.AdminPort;
+import io.quorate.cli.status.TextTable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// All checked clients of a [RealSizeRun], on a table of every kind, and an open console.
+final class Clients implements AutoCloseable {
+    /// The tables beside `default` that promise linearizability, each with its options.
+    private static final List<String> LINEARIZABLE = List.of(
+            "five n=5", "zoned zones=spread", "leased reads=lease", "one partition=one", "sorted partition=range");
+
+    private static final List<String> CONSOLE =
+            List.of("overview", "history", "tables", "activity", "tables/default/partitions", "tables/carts/losses");
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
+    private interface Step {
+        void run(AnyNode client) throws IOException;
+    }
+
+    private final ClusterProcesses cluster;
+    private final Consumer<String> wrong;
+    private final ClusterWorkload histories;
+    private final List<Ledger> ledgers = Ledger.KINDS.stream().map(Ledger::new).toList();
+    private final Tide tide = new Tide();
+    private final List<Chore> chores = new ArrayList<>();
+    private final List<AnyNode> connections = new ArrayList<>();
+    private int episodeCount;
+
+    /// Creates the tables, and starts the clients.
+    ///
+    /// @param wrong receives failed checks, on any thread
+    Clients(
+            ClusterProcesses cluster,
+            AnyNode operator,
+            Ballast ballast,
+            SplittableRandom random,
+            Consumer<String> wrong)
+            throws IOException {
+        this.cluster = cluster;
+        this.wrong = wrong;
+        List<String> tables = Stream.of(
+                        LINEARIZABLE,
+                        Ledger.KINDS.stream()
+                                .map(kind -> kind.table() + " " + kind.options())
+                                .toList(),
+                        Sums.TABLES,
+                        List.of(Tide.TABLE))
+                .flatMap(List::stream)
+                .toList();
+        for (String table : tables) {
+            var _ = operator.insist("TABLE CREATE " + table);
+        }
+
+        List<String> prefixes = Stream.concat(
+                        Stream.of(""), LINEARIZABLE.stream().map(table -> table.split(" ", 2)[0] + ":"))
+                .toList();
+        histories = ClusterWorkload.start(cluster, random.split(), prefixes).sparing();
+        for (Ledger ledger : ledgers) repeat(ledger::step);
+        repeat(new Sums(prefixes, random.split())::step);
+        repeat(ballast::step);
+        repeat(tide::step);
+        chores.add(new Chore(Duration.ofSeconds(2), this::viewConsole, wrong));
+    }
+
+    private void repeat(Step step) {
+        var client = new AnyNode(cluster, connections.size());
+        connections.add(client);
+        chores.add(new Chore(PAUSE, () -> step.run(client), wrong));
+    }
+
+    private void viewConsole() {
+        for (String page : CONSOLE) {
+            try {
+                AdminPort.Answer answer = cluster.admin(0).get("/api/v1/" + page);
+                if (!answer.isOk() && answer.status() != 503)
+                    wrong.accept("the console's " + page + " has status " + answer.status() + ": " + answer.body());
+            } catch (IOException down) {
+                return;
+            }
+        }
+    }
+
+    /// Checks the histories so far, and begins new ones. Works during a fault.
+    ///
+    /// @return the longest time since the last call in which none of these clients was answered
+    Duration checkHistories() throws InterruptedException {
+        histories.use(Integer.toString(++episodeCount));
+        histories.violations().forEach(wrong);
+        return histories.takeLongestSilence();
+    }
+
+    /// Checks what the other tables have kept, once the cluster is whole again.
+    void checkLosses(AnyNode operator, Set<Ledger.Harm> harms) {
+        for (Ledger ledger : ledgers) {
+            try {
+                ledger.check(operator, harms);
+            } catch (IOException failure) {
+                wrong.accept(String.valueOf(failure.getMessage()));
+            }
+        }
+    }
+
+    /// What was checked. A check that had nothing to look at counts as failed.
+    String summary() {
+        var table = new TextTable("table", "options", "writes checked", "lost or evicted, as allowed");
+        ledgers.forEach(ledger -> table.add(ledger.words()));
+        if (ledgers.stream().anyMatch(ledger -> ledger.checkedCount() == 0)) wrong.accept("a table has taken no write");
+        if (tide.turnCount() < 2) wrong.accept("table tide has not both split and merged");
+        return table + "\n\nlinearizable tables: " + histories.outcomes().answered() + " requests checked\n"
+                + "table tide has split or merged to the end " + tide.turnCount() + " times";
+    }
+
+    @Override
+    public void close() {
+        chores.forEach(Chore::close);
+        connections.forEach(AnyNode::close);
+        histories.close();
+    }
+}
