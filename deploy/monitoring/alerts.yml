@@ -18,7 +18,7 @@ groups:
           summary: "No node of {{ $labels.job }} answers Prometheus"
           description: Start the nodes. If they run, the targets page of Prometheus has the reason.
       - alert: QuorateNodeUnreachable
-        expr: max by (job, node) (quorate_cluster_suspected) == 1
+        expr: max by (job, node) (quorate_cluster_suspected{state!="front-end"}) == 1
         for: 2m
         labels: {severity: warning}
         annotations:

@@ -142,6 +142,8 @@ final class ClusterPorts {
                 if (!restoreOf(configuration).isEmpty())
                     throw new ConfigurationException(
                             "join: not set (restore spreads a backup over a new cluster; for a single node run `quorate restore`)");
+                if (configuration.get(Keys.WEIGHT) == 0)
+                    throw new ConfigurationException("join: not set (weight=0 needs other nodes that hold the data)");
                 refuseFaultsOfOne(configuration);
                 return Optional.empty();
             }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -23,6 +24,9 @@ final class Clients implements AutoCloseable {
             List.of("overview", "history", "tables", "activity", "tables/default/partitions", "tables/carts/losses");
     private static final Duration PAUSE = Duration.ofMillis(100);
 
+    /// Each write takes three more requests after the fault, and these must not fall behind on a small machine.
+    private static final Duration LEDGER_PAUSE = Duration.ofMillis(500);
+
     private interface Step {
         void run(AnyNode client) throws IOException;
     }
@@ -31,6 +35,8 @@ final class Clients implements AutoCloseable {
     private final Consumer<String> wrong;
     private final ClusterWorkload histories;
     private final List<Ledger> ledgers = Ledger.KINDS.stream().map(Ledger::new).toList();
+    private final Sums sums;
+    private final AtomicLong pageCount = new AtomicLong();
     private final Tide tide = new Tide();
     private final List<Chore> chores = new ArrayList<>();
     private final List<AnyNode> connections = new ArrayList<>();
@@ -65,24 +71,26 @@ final class Clients implements AutoCloseable {
                         Stream.of(""), LINEARIZABLE.stream().map(table -> table.split(" ", 2)[0] + ":"))
                 .toList();
         histories = ClusterWorkload.start(cluster, random.split(), prefixes).sparing();
-        for (Ledger ledger : ledgers) repeat(ledger::step);
-        repeat(new Sums(prefixes, random.split())::step);
-        repeat(ballast::step);
-        repeat(tide::step);
+        for (Ledger ledger : ledgers) repeat(LEDGER_PAUSE, ledger::step);
+        sums = new Sums(prefixes, random.split());
+        repeat(PAUSE, sums::step);
+        repeat(PAUSE, ballast::step);
+        repeat(PAUSE, tide::step);
         chores.add(new Chore(Duration.ofSeconds(2), this::viewConsole, wrong));
     }
 
-    private void repeat(Step step) {
+    private void repeat(Duration pause, Step step) {
         var client = new AnyNode(cluster, connections.size());
         connections.add(client);
-        chores.add(new Chore(PAUSE, () -> step.run(client), wrong));
+        chores.add(new Chore(pause, () -> step.run(client), wrong));
     }
 
     private void viewConsole() {
         for (String page : CONSOLE) {
             try {
                 AdminPort.Answer answer = cluster.admin(0).get("/api/v1/" + page);
-                if (!answer.isOk() && answer.status() != 503)
+                if (answer.isOk()) pageCount.incrementAndGet();
+                else if (answer.status() != 503)
                     wrong.accept("the console's " + page + " has status " + answer.status() + ": " + answer.body());
             } catch (IOException down) {
                 return;
@@ -100,23 +108,33 @@ final class Clients implements AutoCloseable {
     }
 
     /// Checks what the other tables have kept, once the cluster is whole again.
-    void checkLosses(AnyNode operator, Set<Ledger.Harm> harms) {
-        for (Ledger ledger : ledgers) {
-            try {
-                ledger.check(operator, harms);
-            } catch (IOException failure) {
-                wrong.accept(String.valueOf(failure.getMessage()));
-            }
+    void checkLosses(Set<Ledger.Harm> harms) throws InterruptedException {
+        List<Thread> checks = ledgers.stream()
+                .map(ledger -> Thread.ofPlatform().start(() -> check(ledger, harms)))
+                .toList();
+        for (Thread check : checks) check.join();
+    }
+
+    private void check(Ledger ledger, Set<Ledger.Harm> harms) {
+        try (var client = new AnyNode(cluster, ledgers.indexOf(ledger))) {
+            ledger.check(client, harms);
+        } catch (IOException | RuntimeException failure) {
+            wrong.accept(String.valueOf(failure.getMessage()));
         }
     }
 
-    /// What was checked. A check that had nothing to look at counts as failed.
+    /// What was checked, after [#close]. A check that had nothing to look at counts as failed.
     String summary() {
         var table = new TextTable("table", "options", "writes checked", "lost or evicted, as allowed");
         ledgers.forEach(ledger -> table.add(ledger.words()));
-        if (ledgers.stream().anyMatch(ledger -> ledger.checkedCount() == 0)) wrong.accept("a table has taken no write");
+        if (!ledgers.stream().allMatch(Ledger::hasKeptMost)) wrong.accept("a table has not kept most of its writes");
+        if (histories.outcomes().answered() == 0) wrong.accept("no linearizable table has answered");
+        if (sums.checkedCount() == 0) wrong.accept("the bank or a counter has never answered");
+        if (pageCount.get() == 0) wrong.accept("the console has never answered");
         if (tide.turnCount() < 2) wrong.accept("table tide has not both split and merged");
         return table + "\n\nlinearizable tables: " + histories.outcomes().answered() + " requests checked\n"
+                + "bank and counters: at least " + sums.checkedCount() + " of each request\n"
+                + "console: " + pageCount + " pages\n"
                 + "table tide has split or merged to the end " + tide.turnCount() + " times";
     }
 

@@ -43,7 +43,9 @@ final class JobQueue implements AutoCloseable {
                 .redirectOutput(log.toFile());
         builder.environment().put("NODE_ADDRESS", node.getHostString());
         builder.environment().put("REST_FILE", "rest");
-        return new JobQueue(builder.start(), log);
+        Process process = builder.start();
+        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+        return new JobQueue(process, log);
     }
 
     /// Lets the queue finish its jobs.

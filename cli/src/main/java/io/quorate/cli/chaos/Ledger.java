@@ -29,7 +29,7 @@ final class Ledger {
             new Kind("causal", "read=causal", "AT linearizable GET", Set.of()),
             new Kind("buffered", "durability=buffered", "GET", Set.of(Harm.UNSYNCED_WRITES, Harm.DISK)),
             new Kind("fast", "AS fast", "GET", Set.of(Harm.LEAD)),
-            new Kind("cache", "AS cache max-bytes=1mib", "GET", Set.of(Harm.LEAD)),
+            new Kind("cache", "AS cache max-bytes=4mib", "GET", Set.of(Harm.LEAD)),
             new Kind("latest", "replication=quorum conflict=lww", "GET", Set.of()),
             new Kind("carts", "AS available", "AT all GET", Set.of(Harm.DISK)));
 
@@ -108,8 +108,9 @@ final class Ledger {
         return replies;
     }
 
-    long checkedCount() {
-        return checkedCount;
+    /// False if the table has taken no write, or has lost more than its faults can explain.
+    boolean hasKeptMost() {
+        return 2 * lostCount < checkedCount;
     }
 
     /// The cells of a row: the table, its options, its checked writes, and those that it has lost or evicted.

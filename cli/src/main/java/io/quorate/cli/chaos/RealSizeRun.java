@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -50,7 +51,7 @@ public final class RealSizeRun {
     private final List<String> wrong = new CopyOnWriteArrayList<>();
     private long beganNanos = System.nanoTime();
 
-    /// @param time that of the faults; the last one is completed
+    /// @param time that of the faults; the run goes on until each kind of [Upheaval] has ended once
     /// @param checkout the one with the job queue's scripts
     /// @param folder for the output of all processes, and for the backups
     public RealSizeRun(Duration time, int dataMegabytes, long seed, Path checkout, Path folder, PrintWriter out) {
@@ -72,9 +73,13 @@ public final class RealSizeRun {
                 var operator = new AnyNode(cluster, WATCHED)) {
             around.whyNot().ifPresent(why -> say("no network faults, no loss of power and no full disk: " + why));
             try {
-                new Rounds(cluster, around, operator).run();
-                if (backups.keys(BACKUPS).stream().noneMatch(key -> key.endsWith("/BACKUP")))
-                    fail("no scheduled backup is complete");
+                var rounds = new Rounds(cluster, around, operator);
+                // The names of backups begin with their times.
+                String begun = BACKUPS + "/" + Instant.now().toString().replace(':', '-');
+                rounds.run();
+                if (backups.keys(BACKUPS).stream()
+                        .noneMatch(key -> key.endsWith("/BACKUP") && key.compareTo(begun) > 0))
+                    fail("no backup has been completed since the faults began");
             } catch (IOException | IllegalStateException failure) {
                 fail(String.valueOf(failure.getMessage()));
             }
@@ -117,6 +122,7 @@ public final class RealSizeRun {
         private final TextTable resources =
                 new TextTable("node", "after", "threads", "files", "resident MB", "heap MB", "buffers MB");
         private long checkedNanos = System.nanoTime();
+        private int deckCount;
         private Duration silence = Duration.ZERO;
 
         Rounds(ClusterProcesses cluster, Surroundings around, AnyNode operator) throws IOException {
@@ -136,6 +142,7 @@ public final class RealSizeRun {
                 Resources settled = measure();
                 long settledBytes = diskBytes();
                 roundsUntil(time);
+                while (deckCount == 1 && !upheavals.isEmpty() && wrong.isEmpty()) roundsUntil(time);
                 for (String grown : measure().growthSince(settled)) fail("n1: " + grown + " grew");
                 long bytes = diskBytes();
                 say("disk space of all nodes: " + (settledBytes >> 20) + " MiB, then " + (bytes >> 20) + " MiB");
@@ -183,13 +190,14 @@ public final class RealSizeRun {
             Collections.shuffle(kinds, random);
             kinds.add(kinds.indexOf(Upheaval.JOIN) + 1, Upheaval.LEAVE);
             upheavals.addAll(kinds);
+            deckCount++;
         }
 
         private void conclude(String at, String what, Ledger.Harm harm) throws IOException, InterruptedException {
             await("all nodes to be heard", now -> now.silentMembers().isEmpty());
             checkHistories();
             Set<Ledger.Harm> harms = EnumSet.of(Ledger.Harm.LEAD, harm);
-            clients.checkLosses(operator, harms);
+            clients.checkLosses(harms);
             say(String.format(
                     Locale.ROOT,
                     "%s  %-50s until %s; nobody was answered for %.1f s",

@@ -30,6 +30,8 @@ final class Sums {
             List.of(new Counter("likes:all", "INCR likes:all"), new Counter("hits:all", "COUNTER ADD hits:all 1"));
     private final List<String> accounts;
     private final SplittableRandom random;
+    private long transferCount;
+    private long auditCount;
 
     /// @param tables the beginnings of the accounts' keys
     Sums(List<String> tables, SplittableRandom random) {
@@ -41,12 +43,15 @@ final class Sums {
 
     void step(AnyNode client) throws IOException {
         String amount = Integer.toString(random.nextInt(100));
-        var _ = client.attempt(List.of(
+        List<@Nullable Object> transfer = client.attempt(List.of(
                 new String[] {"MULTI"},
                 new String[] {"DECRBY", accounts.get(random.nextInt(ACCOUNTS)), amount},
                 new String[] {"INCRBY", accounts.get(random.nextInt(ACCOUNTS)), amount},
                 new String[] {"EXEC"}));
+        if (transfer.getLast() instanceof List<?>) transferCount++;
+        else if (transfer.stream().noneMatch(AnyNode::isPassing)) throw new IOException("a transfer got " + transfer);
         if (once(client, ("MGET " + String.join(" ", accounts)).split(" ", -1)) instanceof List<?> balances) {
+            auditCount++;
             long total = balances.stream().mapToLong(Sums::numberOf).sum();
             if (total != 0) throw new IOException("the bank's total is " + total + ": " + balances);
         }
@@ -59,6 +64,12 @@ final class Sums {
             if (!AnyNode.isPassing(read) && (numberOf(read) < counter.least || numberOf(read) > counter.most))
                 throw new IOException(counter.key + " is " + read + ", not " + counter.least + " to " + counter.most);
         }
+    }
+
+    /// The least number of transfers, of audits, and of the additions to one counter.
+    long checkedCount() {
+        long added = counters.stream().mapToLong(counter -> counter.least).min().orElseThrow();
+        return Math.min(added, Math.min(transferCount, auditCount));
     }
 
     private static @Nullable Object once(AnyNode client, String[] request) throws IOException {

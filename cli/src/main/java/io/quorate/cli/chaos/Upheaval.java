@@ -41,6 +41,8 @@ enum Upheaval {
             long free = Files.getFileStore(filler.getParent()).getUnallocatedSpace();
             // The file system refuses the last blocks, and keeps those that it has given.
             SystemCommand.run(List.of("sh", "-c", "fallocate -l $0 \"$1\" || :", "" + free, filler.toString()));
+            String alarm = "the disk of " + ClusterProcesses.name(node) + " is full";
+            stage.await("the alarm", now -> now.alarms().stream().anyMatch(its -> its.startsWith(alarm)));
             stage.pass(Duration.ofSeconds(40));
             Files.delete(filler);
         }

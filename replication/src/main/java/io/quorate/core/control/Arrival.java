@@ -2,6 +2,7 @@ package io.quorate.core.control;
 
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.membership.Membership;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.Preset;
@@ -179,7 +180,13 @@ public final class Arrival {
         long clusterId = random.nextLong(1, Long.MAX_VALUE);
         Change.Formed formed;
         try {
-            formed = formed(clusterId, founders, level).beginningWith(known);
+            RefusedException.unless(
+                    founders.size() <= Membership.MEMBERS_MAX,
+                    founders.size() + " nodes (must be at most " + Membership.MEMBERS_MAX + ")");
+            RefusedException.unless(
+                    level >= FeatureLevel.WEIGHTS || founders.stream().noneMatch(Newcomer::isFrontEnd),
+                    "weight=0 needs this release on all nodes: upgrade them, or leave the setting out");
+            formed = formed(clusterId, founders).beginningWith(known);
         } catch (RefusedException shortage) {
             refuse("no cluster was formed: " + shortage.reason());
             return;
@@ -189,8 +196,10 @@ public final class Arrival {
             String source = restore.get().source();
             try {
                 Backup backup = restore.get().reader().read(source);
+                FrontEnds.unlessEnoughRemain(
+                        founders, backup.metadata().tables().all());
                 seed = Optional.of(Seed.of(source, backup.id(), backup.metadata(), formed));
-            } catch (IllegalArgumentException unusable) {
+            } catch (IllegalArgumentException | RefusedException unusable) {
                 refuse("no cluster was formed from " + source + ": " + unusable.getMessage());
                 return;
             }
@@ -198,15 +207,15 @@ public final class Arrival {
         settle(new Standing.Belonging(clusterId, Optional.of(formed), List.of(), seed));
     }
 
-    private Change.Formed formed(long clusterId, List<Newcomer> wished, int level) {
+    private Change.Formed formed(long clusterId, List<Newcomer> wished) {
         Table usual = Preset.STRONG.table(TableName.DEFAULT).with(division);
         FrontEnds.unlessEnoughRemain(wished, List.of(usual));
-        // The founder with the data becomes a front end later, as do those beside an older release.
+        tables.ifPresent(own -> FrontEnds.unlessEnoughRemain(wished, own));
+
+        // The founder with the data becomes a front end later.
         List<Newcomer> founders = wished.stream()
-                .map(its -> level < FeatureLevel.WEIGHTS
-                                || tables.isPresent() && its.process().node().equals(standing.node())
-                        ? its.holdingData()
-                        : its)
+                .map(its ->
+                        tables.isPresent() && its.process().node().equals(standing.node()) ? its.holdingData() : its)
                 .toList();
         if (tables.isEmpty()) return Founding.formed(clusterId, partitioning, founders, usual);
         SortedMap<String, Table> others = new TreeMap<>();

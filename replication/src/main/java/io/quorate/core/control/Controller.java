@@ -278,6 +278,7 @@ public final class Controller {
             if (sender.isPresent()) {
                 handOvers.add(new Decisions.HandOver(partition, state.epoch(), sender.get()));
                 countCopy(sender, due.orElseThrow().node());
+                leavingCount++;
                 quiet.remove(partition);
                 return;
             }
@@ -291,15 +292,20 @@ public final class Controller {
         /// In a large cluster a dead node has shared its partitions with few others, and those led by one of
         /// them would wait in line. The lead returns once the set is complete.
         private Optional<NodeId> otherSender(PartitionId partition, PartitionState state, NodeId leader) {
-            boolean isLarge = changesMax > config.setChangesMax();
-            List<NodeId> living = choice.living(state.current());
-            if (!isLarge || living.size() == state.current().size() || !mayHandOver()) return Optional.empty();
-            return living.stream()
+            if (!sharesSending(state) || !mayHandOver() || leavingCount >= HURRY * handOversMax)
+                return Optional.empty();
+            return choice.living(state.current()).stream()
                     .filter(node -> copiesOf(node) < copiesOf(leader) && choice.isFit(node) && trust.isProven(node))
                     .filter(node -> report(partition).caughtUp().contains(node)
                             && wanted(partition).contains(node))
                     .filter(node -> regionOf(node).equals(regionOf(leader)))
                     .min(Comparator.comparingInt(this::copiesOf));
+        }
+
+        /// True in a large cluster while a replica is silent: the lead then is with whichever replica can send.
+        private boolean sharesSending(PartitionState state) {
+            return changesMax > config.setChangesMax()
+                    && choice.living(state.current()).size() < state.current().size();
         }
 
         /// A node that stops may be the controller, whose end would leave requests parked in a hand-over.
@@ -333,6 +339,7 @@ public final class Controller {
             boolean isFit = choice.isFit(leader) || !rules.hold(Rule.UNFIT_NODE_HANDS_OVER);
             if (leavingCount >= handOversMax * (isFit ? 1 : HURRY) || state.isChanging()) return;
             boolean stays = wanted(partition).contains(leader);
+            if (stays && isFit && sharesSending(state)) return;
             (stays && isFit ? better(partition, state, leader) : other(partition, state))
                     .filter(node -> !node.equals(leader) && (!stays || choice.isFit(node)))
                     .ifPresent(node -> {

@@ -10,7 +10,7 @@ import java.time.Duration;
 /// @param steadyAfterNanos how long a node that fails repeatedly must run without trouble until it is trusted again;
 ///     after a single failure or a restart [#calmAfterNanos()] is enough
 /// @param setChangesMax most partitions whose replica sets change at the same time, for every nine nodes; also the
-///     most copies that one node sends and receives
+///     most new voters that one node fills and becomes, or half of these for sets that are too small
 /// @param handOversMax most leaders that are asked to hand over at the same time, for every nine nodes
 /// @param level the [FeatureLevel] to which the cluster is raised once all its nodes know it
 public record ControllerConfig(

@@ -68,6 +68,13 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
         return spares;
     }
 
+    /// The members without weight.
+    public SortedSet<NodeId> frontEnds() {
+        SortedSet<NodeId> nodes = new TreeSet<>();
+        for (Member member : byId.values()) if (member.isFrontEnd()) nodes.add(member.id());
+        return nodes;
+    }
+
     /// The nodes that may stay silent without harm: spares, front ends, and dead members.
     public SortedSet<NodeId> dispensable() {
         SortedSet<NodeId> nodes = spares();

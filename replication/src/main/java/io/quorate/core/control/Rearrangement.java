@@ -6,7 +6,6 @@ import io.quorate.core.partition.GatherMode;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.PlacementClass;
-import io.quorate.core.table.Table;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -139,10 +138,8 @@ public sealed interface Rearrangement {
         var change = new Change.Weighed(node, weight);
         Metadata after = after(metadata, change);
         if (weight == 0 && member.takesPart()) {
-            List<Table> tables = metadata.tables().byName().values().stream()
-                    .map(TableEntry::table)
-                    .toList();
-            FrontEnds.unlessEnoughRemain(metadata.members(), after.members(), tables);
+            FrontEnds.unlessEnoughRemain(
+                    metadata.members(), after.members(), metadata.tables().all());
             unlessMajoritiesLive(metadata, after, isAlive);
         }
         return new Answer.Make(change, "OK");

@@ -44,6 +44,11 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
         this(lastGone, byName, TableTimes.NONE);
     }
 
+    /// The tables, in whatever phase.
+    List<Table> all() {
+        return byName.values().stream().map(TableEntry::table).toList();
+    }
+
     /// The table with a name, even while it is being created or dropped.
     public Optional<TableEntry> find(String name) {
         return Optional.ofNullable(byName.get(name));

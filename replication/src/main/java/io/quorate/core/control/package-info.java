@@ -6,8 +6,8 @@
 /// and [Formation] how nodes become a cluster. All take and return plain values: the leader of `system` calls the
 /// controller with the time, and appends the resulting changes to the log.
 ///
-/// May use `commitlog`, `identity`, `partition`, `rule`, `table`, `time` and `wire`. Must hold: an epoch is given to
-/// one process, once; the
+/// May use `commitlog`, `identity`, `membership`, `partition`, `rule`, `table`, `time` and `wire`. Must hold: an epoch
+/// is given to one process, once; the
 /// replica sets that can be in force at one time differ by one replica, so their majorities overlap; a removed identity
 /// never counts again. After Ongaro 2014, section 4.1 (one server at a time), with an establishing record instead of
 /// his configuration entry; the ring after Karger 1997, with balanced places instead of hashed ones.

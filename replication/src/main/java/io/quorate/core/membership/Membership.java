@@ -59,6 +59,7 @@ public final class Membership {
     private long lastRound;
     private boolean knowsMembers;
     private SortedSet<NodeId> spares = new TreeSet<>();
+    private SortedSet<NodeId> frontEnds = new TreeSet<>();
 
     /// A process that knows no members yet: see [#setMembers].
     ///
@@ -98,6 +99,11 @@ public final class Membership {
     /// Names the members of which any number may be down: spares and dead ones. Their clocks count in no majority.
     public void setSpares(SortedSet<NodeId> nodes) {
         spares = new TreeSet<>(nodes);
+    }
+
+    /// Names the members, perhaps with this node, that count for nothing in [#hearsMajority].
+    public void setFrontEnds(SortedSet<NodeId> nodes) {
+        frontEnds = new TreeSet<>(nodes);
     }
 
     public boolean isSpare(NodeId node) {
@@ -169,13 +175,14 @@ public final class Membership {
     /// True if this node and the peers that it hears are a majority. If not, its suspicions say more about this
     /// node than about the others.
     public boolean hearsMajority() {
-        long heard = peers.values().stream()
-                .filter(peer -> peer.sight() == Sight.HEARD)
-                .count();
-        long excused = peers.values().stream()
-                .filter(peer -> peer.sight() != Sight.HEARD && isSpare(peer.id()))
-                .count();
-        return 2 * (heard + 1) > peers.size() - excused + 1;
+        int heard = frontEnds.contains(self) ? 0 : 1;
+        int missed = 0;
+        for (Peer peer : peers.values()) {
+            if (frontEnds.contains(peer.id())) continue;
+            if (peer.sight() == Sight.HEARD) heard++;
+            else if (!isSpare(peer.id())) missed++;
+        }
+        return heard > missed;
     }
 
     /// The least recent round trip to a peer; 0 if none is measured.

@@ -395,6 +395,7 @@ final class Steward implements ClusterSight {
     private void meet(SortedSet<NodeId> members) {
         membership.setMembers(members);
         membership.setSpares(system.metadata().members().dispensable());
+        membership.setFrontEnds(system.metadata().members().frontEnds());
         system.setLearners(List.copyOf(members));
     }
 

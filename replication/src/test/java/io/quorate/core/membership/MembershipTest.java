@@ -86,6 +86,16 @@ class MembershipTest {
     }
 
     @Test
+    void frontEndsMakeNoMajority() {
+        HandCluster cluster = settled(5).crash(2).crash(3).run(A_SECOND);
+        for (int node : List.of(1, 4)) {
+            assertThat(cluster.at(node).hearsMajority()).isTrue();
+            cluster.at(node).setFrontEnds(new TreeSet<>(nodes(4, 5)));
+            assertThat(cluster.at(node).hearsMajority()).isFalse();
+        }
+    }
+
+    @Test
     void aCrashIsSuspectedByAllWithinASecondAndTheRestartHeardAtOnce() {
         HandCluster cluster = settled(3).crash(3).run(A_SECOND);
         assertThat(cluster.verdict(1, 3).sight()).isEqualTo(Sight.SUSPECT);

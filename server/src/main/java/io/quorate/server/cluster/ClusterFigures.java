@@ -20,7 +20,6 @@ import io.quorate.core.table.TableFigures;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -80,7 +79,7 @@ public record ClusterFigures(
 
     /// Figures of one member.
     ///
-    /// @param state `member`, `spare` or `leaving`
+    /// @param state `member`, `front-end`, `spare` or `leaving`
     /// @param isSuspected whether the reporting node suspects the member
     /// @param leads partitions whose assigned leader is the member
     /// @param lagEntries log entries that the member lacks, in all partitions led by the reporting node
@@ -205,7 +204,7 @@ public record ClusterFigures(
                     member.description().name(),
                     member.description().region(),
                     member.description().zone(),
-                    member.state().name().toLowerCase(Locale.ROOT),
+                    member.stateName(),
                     node.suspects(member.id()),
                     leads.getOrDefault(member.id(), 0),
                     lag.getOrDefault(member.id(), 0L),

@@ -44,7 +44,7 @@ final class Findings {
         var copies = new Outage(node.metadata(), node::isAlive);
         Optional<String> outage = copies.explanationOfUnserved();
         silent = figures.members().stream()
-                .filter(ClusterFigures.MemberFigures::isSuspected)
+                .filter(member -> member.isSuspected() && !member.state().equals("front-end"))
                 .map(ClusterFigures.MemberFigures::name)
                 .sorted()
                 .toList();

@@ -114,8 +114,8 @@ final class GrowCommand extends ReportCommand {
             }
         }
         int smaller = Math.min(from, count);
-        double ideal =
-                count > from ? 1 - (double) from / count : Math.max(0, 1 - moves.before * count / from / moves.after);
+        double weights = (double) weightOf(members) / weightOf(cluster.members());
+        double ideal = count > from ? 1 - 1 / weights : Math.max(0, 1 - moves.before * weights / moves.after);
         // A hash has the same remainder by both numbers only below the smaller one, within their least common multiple.
         double modulo = 1
                 - smaller
@@ -146,6 +146,10 @@ final class GrowCommand extends ReportCommand {
                 .say("A node sends " + Figure.bytes(rate) + " a second, and the cluster makes " + streams
                         + " copies at a time. Small rows take longer."));
         return 0;
+    }
+
+    private static int weightOf(List<Member> members) {
+        return members.stream().mapToInt(member -> member.seats().size()).sum();
     }
 
     /// The members afterwards. New ones take the lowest free seats, in the smallest zone of the smallest region.

@@ -34,6 +34,7 @@ final class Layout {
 
     Layout(Cluster cluster, Table table) {
         List<Member> members = cluster.metadata().members().byId().values().stream()
+                .filter(member -> !member.isFrontEnd() || cluster.metadata().isInvolved(member.id()))
                 .filter(member -> !member.is(Member.State.SPARE)
                         && cluster.metadata().members().isPresent(member.id()))
                 .sorted(Comparator.comparing(
