@@ -56,7 +56,7 @@ final class ScaleCommand implements Callable<Integer> {
             names = "--warm-up-writes",
             paramLabel = "N",
             description = "Writes for each real node before the first window (default: ${DEFAULT-VALUE}).")
-    private int warmUpWrites = 100_000;
+    private int warmUpWrites = 250_000;
 
     @Option(names = "--window", paramLabel = "SECONDS", description = "Length of a window (default: ${DEFAULT-VALUE}).")
     private double windowSeconds = 5;

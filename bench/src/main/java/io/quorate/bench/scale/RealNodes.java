@@ -21,7 +21,7 @@ import java.util.function.ToDoubleFunction;
 final class RealNodes {
     private static final int KEYS_A_NODE = 5_000;
     private static final int WINDOWS = 3;
-    private static final int ATTEMPTS_MAX = 12;
+    private static final int ATTEMPTS_MAX = 6;
 
     /// Largest share of the compilers in a window that counts, unless there are too few such windows.
     private static final double COMPILING_SHARE_MAX = 0.1;
@@ -85,7 +85,10 @@ final class RealNodes {
                 progress.println(count + " nodes: a window does not count, because " + moved.getMessage());
             }
         }
-        if (steadyCount < WINDOWS) progress.println(count + " nodes still compile: give more --warm-up-writes");
+        if (steadyCount < WINDOWS) {
+            progress.println(count + " nodes still compile, for " + Math.round(100 * compilingShare(windows.getLast()))
+                    + " % as long as they work: more --warm-up-writes make them faster");
+        }
 
         Window idle;
         try (var bursts = connect()) {
@@ -111,7 +114,7 @@ final class RealNodes {
             try (var bursts = connect()) {
                 for (; sent < options.warmUpWrites(); sent += options.burst()) bursts.send(options.burst() * count);
             } catch (IOException moved) {
-                if (attempt == 10 * ATTEMPTS_MAX) throw moved;
+                if (attempt == 20 * ATTEMPTS_MAX) throw moved;
             }
         }
     }

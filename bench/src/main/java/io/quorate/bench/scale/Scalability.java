@@ -26,7 +26,8 @@ public record Scalability(double gamma, double sigma, double kappa) {
         double[] best = {1, 0, 0};
         double leastError = Double.POSITIVE_INFINITY;
         for (int[] terms : new int[][] {{0}, {0, 1}, {0, 2}, {0, 1, 2}}) {
-            if (terms.length > works.size()) continue;
+            // A curve through all points would take their noise for a trend.
+            if (terms.length > Math.max(1, works.size() - 1)) continue;
             double[] factors = solve(works, terms);
             double error = errorOf(works, factors);
             if (factors[0] > 0 && factors[1] >= 0 && factors[2] >= 0 && error < leastError) {

@@ -8,6 +8,7 @@ import io.quorate.core.shard.request.Request;
 import io.quorate.core.table.LoadReport.SerialReads;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Finds connections that read many keys one round trip at a time, as a loop around `GET` does.
 ///
@@ -45,7 +46,11 @@ final class RoundTrips {
     private final Tally tally;
     private final Runnable endTurn = this::endTurn;
     private long turn;
-    private boolean isTurnOpen;
+
+    /// The run of the last read in this turn, and its connection; null before the first one.
+    private @Nullable Run latest;
+
+    private long latestConnection;
 
     RoundTrips(Timers timers, Tally tally) {
         this.timers = timers;
@@ -53,13 +58,18 @@ final class RoundTrips {
     }
 
     private void endTurn() {
-        isTurnOpen = false;
+        latest = null;
         turn++;
     }
 
     /// Takes note of a client's request. One in a pipeline costs no look at the clock.
     void count(Request request) {
         Connection connection = request.connection();
+        if (latest != null && latestConnection == connection.id()) latest.length = 0;
+        else countFirst(request, connection);
+    }
+
+    private void countFirst(Request request, Connection connection) {
         if (!request.command().is(Command.Flag.READONLY)) {
             Run broken = connection.find(RUN);
             if (broken != null) broken.length = 0;
@@ -72,8 +82,9 @@ final class RoundTrips {
                 && connection.incoming().isEmpty();
         run.overlapCount = connection.overlapCount();
         run.turn = turn;
-        if (!isTurnOpen) timers.schedule(0, endTurn);
-        isTurnOpen = true;
+        if (latest == null) timers.schedule(0, endTurn);
+        latest = run;
+        latestConnection = connection.id();
 
         List<byte[]> keys =
                 isAlone && request.sharing() == null && !request.command().is(Command.Flag.BLOCKING)
