@@ -43,7 +43,7 @@ final class Costs {
     private static final long BYTES_MAX = 64 << 20;
 
     /// The fit in docs/reference/performance.md.
-    private static final Scalability PUBLISHED = new Scalability(0.8, 0.002, 0);
+    private static final Scalability PUBLISHED = new Scalability(0.901, 0.00293, 0);
 
     private Optional<Scalability> fit = Optional.empty();
     private final Map<Row, Double> measured = new EnumMap<>(Row.class);
