@@ -9,6 +9,7 @@ import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -70,6 +71,26 @@ class MachinesDifferTest {
 
         try (var client = new RespClient(cluster.port(1))) {
             assertThat(client.call("CONFIG", "GET", "weight")).isEqualTo(List.of("weight", "2"));
+        }
+    }
+
+    @Test
+    void valkeyGlideFindsFollowersUnderAddressesThatNoLeaderHas() throws IOException {
+        try (var client = new RespClient(cluster.directPort(0))) {
+            client.call("CLIENT", "SETNAME", "glide_management_connection");
+            List<?> runs = (List<?>) Objects.requireNonNull(client.call("CLUSTER", "SLOTS"));
+
+            for (Object run : runs) {
+                List<Integer> ports = ((List<?>) run)
+                        .stream()
+                                .skip(2)
+                                .map(node -> ((Long) ((List<?>) node).get(1)).intValue())
+                                .toList();
+                assertThat(ports.getFirst()).isIn(cluster.directPort(0), cluster.directPort(1), cluster.directPort(2));
+                assertThat(ports.subList(1, ports.size()))
+                        .isNotEmpty()
+                        .isSubsetOf(cluster.port(0), cluster.port(1), cluster.port(2));
+            }
         }
     }
 

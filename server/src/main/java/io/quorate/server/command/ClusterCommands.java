@@ -230,8 +230,9 @@ final class ClusterCommands {
         List<Reply> all = new ArrayList<>();
         List<Run> runs = topology.runs();
         // Clients forget the nodes that this reply lacks, and must know another one when the only leader dies.
+        boolean isForGlide = runs.size() > 1 && isOfGlide(execution) && topology.hasZones();
         if (withCopies) runs = leadersFirst(topology.runsWithCopies());
-        else if (runs.size() == 1) runs = topology.runsWithCopies();
+        else if (runs.size() == 1 || isForGlide) runs = topology.runsWithCopies();
         for (Run run : runs) {
             Optional<Reply> leader = topology.place(run.leader()).flatMap(place -> node(place, isTls));
             if (leader.isEmpty()) continue;
@@ -242,12 +243,22 @@ final class ClusterCommands {
             for (NodeId copy : run.copies()) {
                 topology.place(copy)
                         .filter(place -> withCopies || !topology.suspects(place))
-                        .flatMap(place -> node(place, isTls))
+                        .flatMap(place -> isForGlide
+                                ? place.addresses().forClients(isTls).map(plain -> node(place, plain))
+                                : node(place, isTls))
                         .ifPresent(entry::add);
             }
             all.add(Reply.array(entry));
         }
         return Reply.array(all);
+    }
+
+    /// Valkey GLIDE asks for the slots on a connection of its own, without `READONLY`. It gives each address one
+    /// role, and each leader the replicas of its first run. So followers are listed with their plain ports: no
+    /// leader has these addresses, and they forward a read for which their node has no replica.
+    private static boolean isOfGlide(Execution execution) {
+        return ((Connection) execution.caller()).client() instanceof ClientConnection client
+                && "glide_management_connection".equals(client.state().name());
     }
 
     /// The runs with each leader's first run in front, and that run without other leaders. redis-py keeps the role
@@ -273,13 +284,12 @@ final class ClusterCommands {
     }
 
     private static Optional<Reply> node(Place place, boolean isTls) {
-        return place.addresses()
-                .forClusterClients(isTls)
-                .map(direct -> Reply.array(List.of(
-                        Reply.bulk(direct.host()),
-                        Reply.integer(direct.port()),
-                        Reply.bulk(place.id()),
-                        Reply.EMPTY_ARRAY)));
+        return place.addresses().forClusterClients(isTls).map(direct -> node(place, direct));
+    }
+
+    private static Reply node(Place place, Endpoint address) {
+        return Reply.array(List.of(
+                Reply.bulk(address.host()), Reply.integer(address.port()), Reply.bulk(place.id()), Reply.EMPTY_ARRAY));
     }
 
     private Reply shards(Topology topology, Execution execution) {

@@ -6,6 +6,7 @@ import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.Ring;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.shard.slots.TableMap;
 import io.quorate.server.peer.PeerLink;
@@ -79,6 +80,11 @@ public record Topology(NodeId self, Metadata metadata, Predicate<NodeId> suspect
         return state.current().nodes().stream()
                 .filter(node -> !node.equals(leader))
                 .toList();
+    }
+
+    /// True if the nodes with data lie in several zones.
+    public boolean hasZones() {
+        return Ring.settingOf(metadata.members().takingPart(), true).zoneCount() > 1;
     }
 
     /// The current members with known addresses.
