@@ -28,7 +28,7 @@ final class RealNodes {
 
     private static final long SECOND = 1_000_000_000;
 
-    /// What one node has used in a window, for each second.
+    /// One node's use of resources per second, measured over a window.
     ///
     /// @param threads cores by the name and the id of each thread, without the compilers
     private record Rates(Map<String, Double> threads, double compiling, double frames, double bytes, double syncs) {

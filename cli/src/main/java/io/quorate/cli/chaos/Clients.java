@@ -123,7 +123,7 @@ final class Clients implements AutoCloseable {
         }
     }
 
-    /// What was checked, after [#close]. A check that had nothing to look at counts as failed.
+    /// The report of all checks, valid after [#close]. A check that had nothing to look at counts as failed.
     String summary() {
         var table = new TextTable("table", "options", "writes checked", "lost or evicted, as allowed");
         ledgers.forEach(ledger -> table.add(ledger.words()));

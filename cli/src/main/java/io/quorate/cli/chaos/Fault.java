@@ -124,7 +124,7 @@ enum Fault {
         return effect;
     }
 
-    /// One of the faults that the surroundings allow.
+    /// A random fault among those that the surroundings allow.
     static Fault drawn(SplittableRandom random, Surroundings around) {
         List<Fault> possible = Arrays.stream(values())
                 .filter(fault -> !fault.isPrivileged() || around.whyNot().isEmpty())

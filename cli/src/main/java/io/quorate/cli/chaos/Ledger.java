@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// Writes each key of a table once, and finds out after each fault whether the table has lost more than it may. The
 /// keys are then deleted, and must stay so.
 final class Ledger {
-    /// What a fault may destroy.
+    /// The kinds of data that a fault may destroy.
     enum Harm {
         /// The last writes of a leader. Any load may cause a failover, so this is always possible.
         LEAD,

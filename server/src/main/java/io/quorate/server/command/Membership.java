@@ -37,7 +37,7 @@ public interface Membership {
     /// The `repair-after` that holds; zero for never.
     Duration repairAfter();
 
-    /// This node.
+    /// The id of this node.
     NodeId self();
 
     /// The weight that this node has in the metadata; empty until it has joined.

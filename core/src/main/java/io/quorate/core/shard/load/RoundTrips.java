@@ -38,7 +38,7 @@ final class RoundTrips {
         /// The time of the round trips that are not yet counted.
         long nanos;
 
-        /// One bit for the hash of each of the first keys: a client that polls a few keys has no loop to mend.
+        /// A bit set of the hashes of the first keys. It tells a loop over many keys from polling of a few.
         long keyBits;
     }
 

@@ -60,7 +60,7 @@ class WeightStoryTest {
         restart(story, 4);
         story.pass(15);
 
-        // It has five of eight parts, and five of the six in its zone. So few partitions meet that only roughly.
+        // Node 4 has 5/8 of all weight and 5/6 of its zone's. With few partitions, its share is only near that.
         assertThat(story.leads(4)).isGreaterThan(Math.max(story.leads(1), Math.max(story.leads(2), story.leads(3))));
         assertThat(replicas(story, 4)).isGreaterThan(2 * replicas(story, 1));
         assertThat(replicas(story, 1)).isEqualTo(PARTITIONS - replicas(story, 4));
