@@ -103,11 +103,14 @@ class PublishClusterTest {
     void aSubscriberGetsTheMessagesOfItsOwnPipelinedScripts() throws IOException {
         for (int node = 0; node < NODES; node++) {
             try (var client = new LineClient(cluster.port(node))) {
-                client.send("HELLO 3\r\nSUBSCRIBE own");
-                while (!client.read(1).equals("own")) {}
+                // The last messages of the client before may still be on their way to this node.
+                String channel = "own" + node;
+                client.send("HELLO 3\r\nSUBSCRIBE " + channel);
+                while (!client.read(1).equals(channel)) {}
                 client.read(1);
                 for (int key = 0; key < 8; key++) {
-                    String script = "EVAL \"redis.call('INCR', KEYS[1]) redis.call('PUBLISH', 'own', 'm')\" 1 n" + key;
+                    String script = "EVAL \"redis.call('INCR', KEYS[1]) redis.call('PUBLISH', ARGV[1], 'm')\" 1 n" + key
+                            + " " + channel;
                     assertThat(client.ask(script + "\r\n" + script + "\r\nPING", 17))
                             .endsWith("+PONG");
                 }
