@@ -6,6 +6,7 @@ import io.quorate.sim.cluster.admin.AdminSimulation;
 import io.quorate.sim.cluster.all.AllSimulation;
 import io.quorate.sim.cluster.clocks.ClockSimulation;
 import io.quorate.sim.cluster.commands.CommandSimulation;
+import io.quorate.sim.cluster.feed.FeedSimulation;
 import io.quorate.sim.cluster.lock.LockSimulation;
 import io.quorate.sim.cluster.log.ClusterSimulation;
 import io.quorate.sim.cluster.moves.MoveSimulation;
@@ -39,6 +40,7 @@ enum Storm {
     SESSION,
     TRANSACTIONS,
     MOVES,
+FEED,
     PROGRAMS,
     CLOCKS,
     OUTAGE,
@@ -91,7 +93,8 @@ enum Storm {
             case SESSION -> SessionSimulation.run(seed);
             case TRANSACTIONS -> TransactionSimulation.run(seed);
             case MOVES -> MoveSimulation.run(seed);
-            case PROGRAMS -> ProgramSimulation.run(seed);
+            case FEED -> FeedSimulation.run(seed);
+case PROGRAMS -> ProgramSimulation.run(seed);
             case CLOCKS -> ClockSimulation.run(seed);
             case OUTAGE -> OutageSimulation.run(seed);
             case ADMIN -> AdminSimulation.run(seed);

@@ -411,6 +411,7 @@ final class ShardHost implements Figures {
                 case KEPT -> storage.keepsRows();
                 case COMMIT_WAIT, SPREAD -> storage.needsNewestFormat();
                 case CAPACITY -> storage.boundsTables();
+                case FEEDS -> storage.keepsFeeds();
                 case FIELD_TIMES -> true;
             };
             if (isPrepared) preparedForms.add(form);

@@ -170,6 +170,11 @@ final class Storage implements AutoCloseable {
         return mark(data::boundsTables);
     }
 
+    /// As above, before the first change feed.
+    boolean keepsFeeds() {
+        return mark(data::keepsFeeds);
+    }
+
     private interface Marking {
         void write() throws IOException;
     }

@@ -56,7 +56,10 @@ public final class DataFolder implements AutoCloseable {
     static final int SHARDS_VERSION = 8;
 
     /// The version of a folder with a table that has `max-bytes` or `evict`.
-    static final int NEWEST_VERSION = 9;
+    static final int CAPACITY_VERSION = 9;
+
+    /// The version of a folder with a table that has had `changes`.
+    static final int NEWEST_VERSION = 10;
 
     static final String SHARD_COUNT = "SHARDS";
     static final String SHARDS = "shards";
@@ -246,7 +249,7 @@ public final class DataFolder implements AutoCloseable {
     /// @throws UnusableStoreException if the files of a shard that the node needs are missing
     public void requireShards() throws IOException, UnusableStoreException {
         List<Path> parts = new ArrayList<>();
-        if (List.of(FORMAT_WORDS + SHARDS_VERSION, FORMAT_WORDS + NEWEST_VERSION)
+        if (List.of(FORMAT_WORDS + SHARDS_VERSION, FORMAT_WORDS + CAPACITY_VERSION, FORMAT_WORDS + NEWEST_VERSION)
                 .contains(String.valueOf(format()))) parts.add(folder.resolve(SHARD_COUNT));
         for (int shard = shardCount() - 1; shard > 0; shard--)
             parts.addAll(List.of(log(shard), rows(shard), rows(shard).resolve(SHARD_MARK)));
@@ -350,6 +353,12 @@ public final class DataFolder implements AutoCloseable {
     /// Keeps programs that know no `max-bytes` from opening the folder. Durable when the call returns.
     public synchronized void boundsTables() throws IOException {
         if (Files.notExists(folder.resolve(SHARD_COUNT))) writeShardCount(1);
+        raise(CAPACITY_VERSION);
+    }
+
+    /// Keeps programs that know no change feeds from opening the folder. Durable when the call returns.
+    public synchronized void keepsFeeds() throws IOException {
+        boundsTables();
         raise(NEWEST_VERSION);
     }
 

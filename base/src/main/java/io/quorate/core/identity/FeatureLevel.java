@@ -21,6 +21,7 @@ package io.quorate.core.identity;
 /// | 12 | the ninth | [#ONE_REDIS] |
 /// | 13 | the ninth | [#GATHERING] |
 /// | 14 | the ninth | [#WEIGHTS] |
+/// | 15 | the ninth | [#FEEDS] |
 ///
 /// Level 1 also adds tables without leaders, tables with `partition=one`, databases above 0, streams, hashes with
 /// deadlines of fields, and the shard number of a frame, the user of a forwarded request and the messages to
@@ -30,7 +31,7 @@ public final class FeatureLevel {
     public static final int FIRST = 0;
 
     /// The level of this program. Raised by one with the first addition once clusters may run with it.
-    public static final int NEWEST = 14;
+    public static final int NEWEST = 15;
 
     /// The level that a cluster needs for tables without leaders. The first such table raises the cluster to it.
     public static final int LEADERLESS = 1;
@@ -117,6 +118,9 @@ public final class FeatureLevel {
     /// Weights change while nodes run, and may be 0. A new cluster has this level; `quorate upgrade finish` raises
     /// others.
     public static final int WEIGHTS = 14;
+
+    /// Tables have change feeds. A new cluster has this level; the first such table raises others.
+    public static final int FEEDS = 15;
 
     /// The level from which a cluster stores an id with the rules of each new user. No cluster is raised for it.
     public static final int USER_IDS = 4;

@@ -52,7 +52,10 @@ public enum MessageKind {
     /// Invalidations for a client of another node.
     REDIRECTIONS(150),
     /// The watches of a partition, for the successor of its leader.
-    WATCHES(151);
+    WATCHES(151),
+
+    /// The events of change feeds, and their sizes.
+    FEEDS(152);
 
     /// The lowest code of a service.
     public static final int FIRST_CODE = 130;

@@ -563,6 +563,33 @@ public enum Rule {
     /// After a failover or a move, the leader counts the keys that its partition has.
     NEW_LEADER_COUNTS_KEYS(Part.CAPACITY, "count only the keys that were written in this reign"),
 
+    /// The shares of a transaction over partitions carry its events.
+    SHARE_CARRIES_EVENTS(Part.FEED, "make no events for a transaction over partitions"),
+    /// `FLUSHALL` deletes no events.
+    EVENTS_OUTLIVE_FLUSH(Part.FEED, "delete the events with all keys"),
+    /// The stamp of a transaction's events is above the times of all its reads.
+    STAMP_COVERS_ALL_READS(Part.FEED, "stamp a transaction with the times of its first holds"),
+    /// A partition that gets events of a transaction advances its clock to their stamp.
+    STAMP_ADVANCES_CLOCK(Part.FEED, "keep a partition's clock below a transaction's stamp"),
+    /// No stamp advances a partition's clock beyond `max-clock-skew`.
+    FAR_STAMP_IS_REFUSED(Part.FEED, "advance a partition's clock to any stamp"),
+    /// A feed shows only committed events.
+    FEED_IS_COMMITTED(Part.FEED, "show events before they are committed"),
+    /// A partition closes no time of a transaction that may still write there.
+    FEED_AWAITS_HOLDS(Part.FEED, "close the times of open transactions"),
+    /// A reader goes no further than the slowest partition.
+    FEED_AWAITS_ALL(Part.FEED, "merge events up to the fastest partition"),
+    /// A reader that lacks a move of a partition does not take its answer.
+    FEED_FOLLOWS_SPANS(Part.FEED, "read a feed by an old list of partitions"),
+    /// A table's events are also read in the placements that it has left.
+    FEED_KEEPS_PLACEMENT(Part.FEED, "forget the events of a placement that a table has left"),
+    /// A leader refuses a share whose coordinator knows other feeds.
+    SHARE_KNOWS_FEEDS(Part.FEED, "take a share that was made for other feeds"),
+    /// A partition serves a feed once the transactions from before its start have ended.
+    FEED_AWAITS_OLD_HOLDS(Part.FEED, "serve a new feed beside transactions without events"),
+    /// A cursor in front of a deleted event is refused.
+    GAP_IS_REPORTED(Part.FEED, "go on behind trimmed events"),
+
     /// A node has the metadata once all its shards have them.
     REACH_COUNTS_ALL_SHARDS(Part.SHARD, "take the first shard's metadata for that of its node"),
     /// The routes of two shards of a process have different names.
@@ -649,6 +676,9 @@ public enum Rule {
 
         /// Tables with `max-bytes`: eviction and quotas.
         CAPACITY,
+
+        /// Change feeds.
+        FEED,
 
         /// Several shards in a node.
         SHARD,

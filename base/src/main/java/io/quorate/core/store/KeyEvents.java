@@ -3,6 +3,8 @@ package io.quorate.core.store;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Tells a listener what happens to keys, as `notify-keyspace-events` asks.
 public final class KeyEvents {
@@ -50,6 +52,16 @@ public final class KeyEvents {
     private Set<Type> wanted = Collections.emptySet();
     private Listener listener = (_, _) -> {};
     private boolean isOff = true;
+    private Supplier<FeedNotes.@Nullable Recorder> recorders = () -> null;
+
+    /// Sets the source of the recorder for change feeds, which gives null while no table has one.
+    public void recordWith(Supplier<FeedNotes.@Nullable Recorder> source) {
+        recorders = source;
+    }
+
+    FeedNotes.@Nullable Recorder recorder() {
+        return recorders.get();
+    }
 
     /// Sets the listener.
     public void listen(Listener its) {

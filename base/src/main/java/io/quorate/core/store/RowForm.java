@@ -16,7 +16,10 @@ public enum RowForm {
     /// The tables of a single node, if one has ranges, `split-bytes` or `salt`.
     SPREAD(32),
     /// Tables, if one has `max-bytes` or `evict`.
-    CAPACITY(64);
+    CAPACITY(64),
+
+    /// Tables, if one has `changes`, and the [FeedRows].
+    FEEDS(128);
 
     private final int bit;
 

@@ -74,6 +74,10 @@ abstract sealed class RowTransaction permits Transaction {
         this.isWriter = isWriter;
     }
 
+    final int partition() {
+        return rows.partition();
+    }
+
     /// The rules in force.
     public final Rules rules() {
         return rules;
@@ -471,7 +475,7 @@ abstract sealed class RowTransaction permits Transaction {
 
     /// True if the row's generation was created by this transaction, so that only its own writes are there. The row
     /// must not be fetched: each new attempt at the command takes a new generation and would fetch again.
-    private boolean isOfOwnGeneration(RowKey row) {
+    public final boolean isOfOwnGeneration(RowKey row) {
         if (generationCount == 0 || row.kind() != RowKey.ELEMENT_SPACE) return false;
         long age = Key.generationOf(row) - firstGeneration();
         return age >= 0 && age < generationCount;
@@ -529,16 +533,18 @@ abstract sealed class RowTransaction permits Transaction {
         return writeCount;
     }
 
-    /// Deletes all rows but the [KeptRows] and the [TransactionRows].
+    /// Deletes all rows but the [KeptRows], the [TransactionRows] and the [FeedRows].
     final void deleteAll() {
         pass(RowGate.ALL_KEYS, true);
         requireAllHeld();
         RowKey first = RowKey.startOf(RowKey.HEAD_SPACE);
         RowKey end = RowKey.startOf(RowKey.END_OF_DATA_SPACES);
+        RowKey behindState =
+                rules.hold(Rule.EVENTS_OUTLIVE_FLUSH) ? RowKey.startOf(RowKey.STATE_SPACE + 1) : FeedRows.FROM;
         List<WriteSet.Change.DeleteRange> ranges = rules.hold(Rule.KEPT_ROWS_OUTLIVE_FLUSH)
                 ? List.of(
                         new WriteSet.Change.DeleteRange(first, KeptRows.FROM),
-                        new WriteSet.Change.DeleteRange(RowKey.startOf(RowKey.STATE_SPACE + 1), end))
+                        new WriteSet.Change.DeleteRange(behindState, end))
                 : List.of(new WriteSet.Change.DeleteRange(first, end));
         Writes own = writes();
         writes = own.thenDelete(
@@ -603,7 +609,7 @@ abstract sealed class RowTransaction permits Transaction {
     }
 
     /// The writes of the transaction, to be appended to the log.
-    public final WriteSet writeSet() {
+    public WriteSet writeSet() {
         long lastTime = time + Math.max(0, generationCount - 1);
         return writes == null ? new WriteSet(lastTime, 0, 0, List.of()) : writes.toWriteSet(lastTime);
     }

@@ -74,6 +74,10 @@ public final class Rows {
         goOnFrom(applied);
     }
 
+    int partition() {
+        return partition;
+    }
+
     /// Number of keys, including expired keys that are not yet deleted.
     public long keyCount() {
         return keyCount;

@@ -62,6 +62,11 @@ public final class Transaction extends RowTransaction {
     /// The changes of keys since [#takeChanges()]; unused while no events are wanted.
     private @Nullable KeyChanges changes;
 
+    /// Null while no table has a change feed. Known from the first write on, so that reads pay nothing.
+    private @Nullable FeedNotes feedNotes;
+
+    private boolean knowsFeeds;
+
     /// @param fetched the rows fetched for this command since its first attempt
     /// @param time hybrid time of the transaction
     public Transaction(Rows rows, Fetched fetched, long time, Rules rules) {
@@ -178,6 +183,34 @@ public final class Transaction extends RowTransaction {
         noteCount++;
         if (changes == null) changes = new KeyChanges();
         return changes;
+    }
+
+    /// The notes for the events of change feeds; null if no table has one.
+    public @Nullable FeedNotes feedNotes() {
+        if (knowsFeeds) return feedNotes;
+        knowsFeeds = true;
+        FeedNotes.Recorder recorder = events.recorder();
+        if (recorder != null) feedNotes = new FeedNotes(recorder);
+        return feedNotes;
+    }
+
+    private void noteForFeed(Key key, @Nullable Head former, FeedNotes.Cause cause) {
+        FeedNotes notes = feedNotes();
+        if (notes != null) notes.note(key, former, cause);
+    }
+
+    /// Within one partition, the writes include the events of change feeds.
+    @Override
+    public WriteSet writeSet() {
+        WriteSet writes = super.writeSet();
+        FeedNotes notes = isReadOnly() || span != null ? null : feedNotes();
+        return notes == null ? writes : notes.recorder().withEvents(this, partition(), writes);
+    }
+
+    /// The head that this transaction has given a key; null if it has not [changed][#hasChanged] or has deleted it.
+    public @Nullable Head writtenHead(Key key) {
+        byte[] row = written(key.head());
+        return row == null ? null : decoded(row);
     }
 
     /// The time of the transaction, milliseconds since 1970.
@@ -313,6 +346,7 @@ public final class Transaction extends RowTransaction {
             changes().put(key, former != null && !wasPast);
         }
         count(key, former, head);
+        noteForFeed(key, former, FeedNotes.Cause.COMMAND);
         writes().putHead(key, former, head);
         if (head.type() == Head.STREAM) uses(RowForm.STREAM);
         else if (head.hasTimes()) uses(RowForm.FIELD_TIMES);
@@ -333,9 +367,10 @@ public final class Transaction extends RowTransaction {
         return row(DatabaseCounts.ROW).map(DatabaseCounts::decode).orElse(DatabaseCounts.NONE);
     }
 
-    private void delete(Key key, Head head) {
+    private void delete(Key key, Head head, FeedNotes.Cause cause) {
         pass(key.head(), true);
         count(key, head, null);
+        noteForFeed(key, head, cause);
         writes().deleteHead(key, head);
     }
 
@@ -345,7 +380,7 @@ public final class Transaction extends RowTransaction {
     public boolean remove(Key key) {
         Head head = headPrefix(key);
         if (head == null) return false;
-        delete(key, head);
+        delete(key, head, FeedNotes.Cause.COMMAND);
         if (!events.isOff() && shown.test(key.bytes())) changes().removed(key);
         return true;
     }
@@ -354,7 +389,7 @@ public final class Transaction extends RowTransaction {
     ///
     /// @param head as a scan of this transaction has found it
     public void evict(Key key, Head head) {
-        delete(key, head);
+        delete(key, head, FeedNotes.Cause.EVICTION);
     }
 
     /// Sets whether the next lookups and writes count as uses of their keys.
@@ -587,7 +622,7 @@ public final class Transaction extends RowTransaction {
     private void deletePast(Key key, Head head) {
         if (!isWriter || !rules().hold(Rule.EXPIRY_IS_LOGGED)) return;
         long before = writeCount();
-        delete(key, head);
+        delete(key, head, FeedNotes.Cause.EXPIRY);
         expiryWriteCount += writeCount() - before;
         expiredCount++;
         if (!events.isOff()) changes().expired(key);

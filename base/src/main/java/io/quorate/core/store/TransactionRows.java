@@ -25,7 +25,7 @@ public final class TransactionRows {
 
     /// True for a row of any of these kinds.
     public static boolean isOne(RowKey row) {
-        return row.space() == RowKey.STATE_SPACE && row.compareTo(FROM) >= 0;
+        return row.space() == RowKey.STATE_SPACE && row.compareTo(FROM) >= 0 && !FeedRows.isOne(row);
     }
 
     /// @param kind [#INTENT] or [#DECISION]

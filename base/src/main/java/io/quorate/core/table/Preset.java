@@ -35,7 +35,8 @@ public enum Preset {
                         LeaderProof.CONFIRMED,
                         OnceTime.USUAL,
                         ClockBound.OFF,
-                        new Capacity(0, Eviction.LRU));
+                        new Capacity(0, Eviction.LRU),
+                        Retention.OFF);
         };
     }
 

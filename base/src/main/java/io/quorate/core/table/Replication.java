@@ -9,11 +9,18 @@ public sealed interface Replication {
     /// @param reads how a leader makes sure that it still leads
     /// @param once how long tokens of `ONCE` are kept
     /// @param commitWait the bound on all clocks, if stamps are to be in real-time order
-    record Log(Ack ack, ReadLevel read, LeaderProof reads, OnceTime once, ClockBound commitWait, Capacity capacity)
+    record Log(
+            Ack ack,
+            ReadLevel read,
+            LeaderProof reads,
+            OnceTime once,
+            ClockBound commitWait,
+            Capacity capacity,
+            Retention changes)
             implements Replication {
-        /// Options without `commit-wait` and `max-bytes`.
+        /// Options without `commit-wait`, `max-bytes` and `changes`.
         public Log(Ack ack, ReadLevel read, LeaderProof reads, OnceTime once) {
-            this(ack, read, reads, once, ClockBound.OFF, Capacity.UNBOUNDED);
+            this(ack, read, reads, once, ClockBound.OFF, Capacity.UNBOUNDED, Retention.OFF);
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.Optional;
 /// ```
 /// All but the numbers are sized text. A time for `ONCE` other than the usual one follows `reads`, as in `LEASE/5m`.
 /// A bound of `commit-wait` follows that time, as in `LEASE/1h/7ms`, and a capacity that, as in
-/// `LEASE/1h/off/1024/LRU`.
+/// `LEASE/1h/off/1024/LRU`. The milliseconds and bytes of a change feed come last.
 /// Unusual values of `split-bytes` and `salt` follow the durability, as in `FSYNC/1024/8`.
 ///
 /// @param name one to 64 letters, digits, `.`, `_` and `-`; not `system`
@@ -38,6 +38,10 @@ public record Table(
                 if (log.capacity().evicts() && spread.isSalted()) {
                     throw new IllegalArgumentException("table '" + name
                             + "': eviction would take single parts of keys with salt (use evict=none, or salt=1)");
+                }
+                if (!log.changes().isOff() && spread.isSalted()) {
+                    throw new IllegalArgumentException("table '" + name
+                            + "': a change feed would show the parts of keys with salt (use changes=off, or salt=1)");
                 }
                 if (log.ack() == Ack.LEADER && log.read() == ReadLevel.LINEARIZABLE) {
                     throw new IllegalArgumentException("table '" + name
@@ -146,6 +150,11 @@ public record Table(
         return replication instanceof Replication.Log log ? log.capacity() : Capacity.UNBOUNDED;
     }
 
+    /// The history that the change feed keeps; off for a table without leaders.
+    public Retention changes() {
+        return replication instanceof Replication.Log log ? log.changes() : Retention.OFF;
+    }
+
     private Replication.Log log() {
         if (replication instanceof Replication.Log log) return log;
         throw new IllegalStateException("table " + name + " has no leaders");
@@ -181,6 +190,7 @@ public record Table(
 
     @Override
     public int levelNeeded() {
+        if (!changes().isOff()) return FeatureLevel.FEEDS;
         if (!capacity().equals(Capacity.UNBOUNDED)) return FeatureLevel.CAPACITY;
         if (!placement.regions().equals(Regions.NONE)) return FeatureLevel.REGIONS;
         if (placement.isRanged() || !spread.equals(Spread.USUAL)) return FeatureLevel.MOVES;
@@ -205,9 +215,12 @@ public record Table(
                 sink.putText(log.ack().name());
                 sink.putText(log.read().name());
                 Capacity capacity = log.capacity();
-                String bound = capacity.equals(Capacity.UNBOUNDED)
+                String feed = log.changes().isOff()
                         ? ""
-                        : "/" + capacity.bytesMax() + "/" + capacity.eviction().name();
+                        : "/" + log.changes().millis() + "/" + log.changes().bytesMax();
+                String bound = capacity.equals(Capacity.UNBOUNDED) && feed.isEmpty()
+                        ? ""
+                        : "/" + capacity.bytesMax() + "/" + capacity.eviction().name() + feed;
                 String wait = log.commitWait().isOff() && bound.isEmpty()
                         ? ""
                         : "/" + log.commitWait().word() + bound;
@@ -250,21 +263,25 @@ public record Table(
     private static Replication log(String ack, ByteSource source) {
         Ack its = ByteSource.oneOf(ack, Ack.values());
         ReadLevel read = source.getOneOf(ReadLevel.values());
-        String[] reads = source.getText().split("/", 5);
+        String[] reads = source.getText().split("/", 7);
         OnceTime once;
         ClockBound commitWait;
         Capacity capacity;
+        Retention changes;
         try {
             once = reads.length == 1 ? OnceTime.USUAL : OnceTime.of(reads[1]);
             commitWait = reads.length < 3 ? ClockBound.OFF : ClockBound.of(reads[2]);
             capacity = reads.length < 5
                     ? Capacity.UNBOUNDED
                     : new Capacity(Long.parseLong(reads[3]), ByteSource.oneOf(reads[4], Eviction.values()));
+            changes = reads.length < 7
+                    ? Retention.OFF
+                    : new Retention(Long.parseLong(reads[5]), Long.parseLong(reads[6]));
         } catch (IllegalArgumentException wrong) {
             throw new MalformedException(String.valueOf(wrong.getMessage()));
         }
         return new Replication.Log(
-                its, read, ByteSource.oneOf(reads[0], LeaderProof.values()), once, commitWait, capacity);
+                its, read, ByteSource.oneOf(reads[0], LeaderProof.values()), once, commitWait, capacity, changes);
     }
 
     private static Replication quorum(ByteSource source) {

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /// An option that is not built yet is refused, unless its value describes what happens anyway.
 public final class TableOptions {
     private static final List<String> OF_LOG =
-            List.of("ack", "read", "reads", "once", "commit-wait", "max-bytes", "evict");
+            List.of("ack", "read", "reads", "once", "commit-wait", "max-bytes", "evict", "changes", "changes-bytes");
     private static final List<String> OF_QUORUM = List.of("r", "w", "conflict", "sloppy");
 
     private TableOptions() {}
@@ -43,6 +43,7 @@ public final class TableOptions {
                     words.add("commit-wait=" + log.commitWait().word());
                 if (!log.capacity().equals(Capacity.UNBOUNDED))
                     words.addAll(log.capacity().words());
+                if (!log.changes().isOff()) words.addAll(log.changes().words());
             }
             case Quorum quorum -> {
                 words.add("r=" + table.replicas(quorum.r()));
@@ -150,8 +151,9 @@ public final class TableOptions {
         ClockBound commitWait =
                 taken(options, "commit-wait").map(ClockBound::of).orElse(base.commitWait());
         Capacity capacity = base.capacity().changed(taken(options, "max-bytes"), taken(options, "evict"));
+        Retention changes = base.changes().changed(taken(options, "changes"), taken(options, "changes-bytes"));
         refuse(options, OF_QUORUM, "quorum");
-        return new Replication.Log(ack, read, reads, once, commitWait, capacity);
+        return new Replication.Log(ack, read, reads, once, commitWait, capacity, changes);
     }
 
     private static Regions changed(Regions base, SortedMap<String, String> options) {
@@ -173,6 +175,13 @@ public final class TableOptions {
         int w = taken(options, "w").map(value -> replicas("w", value)).orElse(base.w());
         Conflict conflict = option(options, "conflict", base.conflict(), Conflict.values());
         taken(options, "sloppy").ifPresent(value -> onlyBuilt("sloppy", value, "no", "yes"));
+        if (taken(options, "changes")
+                .filter(time -> !time.equalsIgnoreCase("off"))
+                .isPresent()) {
+            throw new IllegalArgumentException(
+                    "a change feed needs leaders, because merges destroy the history of a key"
+                            + " (use replication=log, or leave changes out)");
+        }
         refuse(options, OF_LOG, "log");
         return new Quorum(r, w, conflict, base.isSloppy());
     }
@@ -187,7 +196,7 @@ public final class TableOptions {
     private static IllegalArgumentException unknown(String name) {
         return new IllegalArgumentException(
                 "option '" + name + "' (must be replication, n, zones, survive, partition"
-                        + " or durability; with leaders ack, read, reads, once, commit-wait, max-bytes, evict, split-bytes, buckets, salt, leader-region or follower-regions; without r, w, conflict or sloppy)");
+                        + " or durability; with leaders ack, read, reads, once, commit-wait, max-bytes, evict, changes, changes-bytes, split-bytes, buckets, salt, leader-region or follower-regions; without r, w, conflict or sloppy)");
     }
 
     private static SortedMap<String, String> split(List<String> words) {

@@ -147,14 +147,15 @@ public final class ClusterBenchmark {
                 switch (row) {
                     case ClusterRow.Loaded loaded -> load(loaded, started(its, settings, progress), progress);
                     case ClusterRow.Observed observed -> observe(observed, its, settings, progress);
-                    case ClusterRow.Grown grown -> grow(grown, settings, progress);
+                    case ClusterRow.Alone alone -> measureAlone(alone, settings, progress);
                 });
     }
 
-    private ClusterOutcome grow(ClusterRow.Grown row, Settings settings, PrintStream progress) throws IOException {
+    private ClusterOutcome measureAlone(ClusterRow.Alone row, Settings settings, PrintStream progress)
+            throws IOException {
         keepOnly(List.of());
         NavigableMap<Contender, List<Figure>> figures = new TreeMap<>();
-        figures.put(Contender.QUORATE, Growth.measure(options, settings, progress));
+        figures.put(Contender.QUORATE, row.experiment().measure(options, settings, progress));
         return new ClusterOutcome.Observed(row.name(), figures);
     }
 

@@ -4,6 +4,8 @@ import static io.quorate.bench.cluster.Contender.QUORATE;
 
 import io.quorate.bench.cluster.Load.Operation;
 import io.quorate.bench.figures.Aim;
+import java.io.IOException;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,8 +51,13 @@ sealed interface ClusterRow {
         }
     }
 
-    /// The measurement of [Growth], which starts clusters of its own.
-    record Grown(String name) implements ClusterRow {
+    /// Starts clusters of Quorate, and measures them. No other store runs meanwhile.
+    interface Experiment {
+        List<Figure> measure(ClusterOptions options, Settings settings, PrintStream progress) throws IOException;
+    }
+
+    /// A measurement with clusters of its own.
+    record Alone(String name, Experiment experiment) implements ClusterRow {
         @Override
         public Set<Contender> contenders() {
             return Set.of(QUORATE);

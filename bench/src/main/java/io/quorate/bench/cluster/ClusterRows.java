@@ -101,7 +101,8 @@ final class ClusterRows {
                     "failover", Observation.FAILOVER, List.of(QUORATE, ETCD, REDIS_CLUSTER_WITH_REPLICAS)),
             new ClusterRow.Observed("cut", Observation.CUT, List.of(QUORATE)),
             new ClusterRow.Observed("dead coordinator", Observation.DEAD_COORDINATOR, List.of(QUORATE)),
-            new ClusterRow.Grown("growth"));
+            new ClusterRow.Alone("growth", Growth::measure),
+            new ClusterRow.Alone("changes", FeedCosts::measure));
 
     private ClusterRows() {}
 

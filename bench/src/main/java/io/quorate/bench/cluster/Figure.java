@@ -2,12 +2,18 @@ package io.quorate.bench.cluster;
 
 import io.quorate.bench.figures.Figures;
 
-/// A measured figure of a store other than under load; lower is better.
+/// A measured figure of a store other than under load.
 ///
-/// @param most target for Quorate: at most this value
-record Figure(String name, double value, String unit, double most) {
+/// @param bound target for Quorate
+/// @param isLeast whether the value must be at least the bound, instead of at most
+record Figure(String name, double value, String unit, double bound, boolean isLeast) {
+    /// A figure of which lower is better.
+    Figure(String name, double value, String unit, double most) {
+        this(name, value, unit, most, false);
+    }
+
     boolean isMet() {
-        return value <= most;
+        return isLeast ? value >= bound : value <= bound;
     }
 
     String text() {
@@ -17,7 +23,7 @@ record Figure(String name, double value, String unit, double most) {
     /// The target as the table shows it.
     String aim() {
         String verdict = isMet() ? "met" : "MISSED";
-        return name + " <= " + Figures.plain(most) + " " + unit + " "
+        return name + (isLeast ? " >= " : " <= ") + Figures.plain(bound) + " " + unit + " "
                 + (Double.isNaN(value) ? "NOT MEASURED" : verdict);
     }
 }

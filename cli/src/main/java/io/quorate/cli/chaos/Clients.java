@@ -36,36 +36,42 @@ final class Clients implements AutoCloseable {
     private final ClusterWorkload histories;
     private final List<Ledger> ledgers = Ledger.KINDS.stream().map(Ledger::new).toList();
     private final Sums sums;
+    private final Feed feed;
     private final AtomicLong pageCount = new AtomicLong();
     private final Tide tide = new Tide();
     private final List<Chore> chores = new ArrayList<>();
     private final List<AnyNode> connections = new ArrayList<>();
     private int episodeCount;
 
-    /// Creates the tables, and starts the clients.
-    ///
-    /// @param wrong receives failed checks, on any thread
-    Clients(
-            ClusterProcesses cluster,
-            AnyNode operator,
-            Ballast ballast,
-            SplittableRandom random,
-            Consumer<String> wrong)
-            throws IOException {
-        this.cluster = cluster;
-        this.wrong = wrong;
+    /// Creates the tables. Each takes a search through all keys, so this is done before there are many.
+    static void createTables(AnyNode operator) throws IOException {
         List<String> tables = Stream.of(
                         LINEARIZABLE,
                         Ledger.KINDS.stream()
                                 .map(kind -> kind.table() + " " + kind.options())
                                 .toList(),
                         Sums.TABLES,
-                        List.of(Tide.TABLE))
+                        List.of(Tide.TABLE, Feed.TABLE))
                 .flatMap(List::stream)
                 .toList();
         for (String table : tables) {
-            var _ = operator.insist("TABLE CREATE " + table);
+            // An attempt without a reply may have created it.
+            String name = table.split(" ", 2)[0];
+            try {
+                var _ = operator.insist("TABLE CREATE " + table);
+            } catch (IOException refused) {
+                if (!String.valueOf(refused.getMessage()).contains("there is a table " + name + " already"))
+                    throw refused;
+            }
         }
+    }
+
+    /// Starts the clients.
+    ///
+    /// @param wrong receives failed checks, on any thread
+    Clients(ClusterProcesses cluster, Ballast ballast, SplittableRandom random, Consumer<String> wrong) {
+        this.cluster = cluster;
+        this.wrong = wrong;
 
         List<String> prefixes = Stream.concat(
                         Stream.of(""), LINEARIZABLE.stream().map(table -> table.split(" ", 2)[0] + ":"))
@@ -76,6 +82,9 @@ final class Clients implements AutoCloseable {
         repeat(PAUSE, sums::step);
         repeat(PAUSE, ballast::step);
         repeat(PAUSE, tide::step);
+        feed = new Feed(random.split());
+        repeat(PAUSE, feed::write);
+        repeat(PAUSE, feed::read);
         chores.add(new Chore(Duration.ofSeconds(2), this::viewConsole, wrong));
     }
 
@@ -121,6 +130,11 @@ final class Clients implements AutoCloseable {
         } catch (IOException | RuntimeException failure) {
             wrong.accept(String.valueOf(failure.getMessage()));
         }
+    }
+
+    /// See [Feed#finish]; after [#close].
+    String checkFeed(AnyNode client) throws IOException {
+        return feed.finish(client);
     }
 
     /// The report of all checks, valid after [#close]. A check that had nothing to look at counts as failed.

@@ -129,9 +129,10 @@ public final class RealSizeRun {
             this.cluster = cluster;
             this.around = around;
             this.operator = operator;
+            Clients.createTables(operator);
             ballast.fill(operator);
             say(clock() + "  " + dataMegabytes + " MiB are written");
-            clients = new Clients(cluster, operator, ballast, random.split(), RealSizeRun.this::fail);
+            clients = new Clients(cluster, ballast, random.split(), RealSizeRun.this::fail);
         }
 
         void run() throws IOException, InterruptedException {
@@ -150,6 +151,7 @@ public final class RealSizeRun {
                 say("job queue: " + queue.finish());
             }
             var _ = clients.checkHistories();
+            say("change feed: " + clients.checkFeed(operator));
             ballast.checkAll(operator);
             say("\n" + clients.summary() + "\n\n" + resources);
         }

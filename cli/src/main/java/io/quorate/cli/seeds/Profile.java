@@ -6,6 +6,7 @@ import io.quorate.sim.cluster.admin.AdminSimulation;
 import io.quorate.sim.cluster.all.AllSimulation;
 import io.quorate.sim.cluster.clocks.ClockSimulation;
 import io.quorate.sim.cluster.commands.CommandSimulation;
+import io.quorate.sim.cluster.feed.FeedSimulation;
 import io.quorate.sim.cluster.lock.LockSimulation;
 import io.quorate.sim.cluster.log.ClusterSimulation;
 import io.quorate.sim.cluster.moves.MoveSimulation;
@@ -93,6 +94,13 @@ public enum Profile {
             MoveSimulation.UNIT_TESTED,
             MoveSimulation::run,
             MoveSimulation::runWithout),
+    /// A cluster with a change feed, whose table splits and moves.
+    FEED(
+            FeedSimulation.RULES,
+            FeedSimulation.RARE_EVENTS,
+            FeedSimulation.UNIT_TESTED,
+            FeedSimulation::run,
+            FeedSimulation::runWithout),
     /// A cluster that must answer generated programs as one Redis does.
     PROGRAMS(
             ProgramSimulation.RULES,

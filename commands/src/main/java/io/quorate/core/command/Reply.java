@@ -123,12 +123,25 @@ public sealed interface Reply {
         private @Nullable Runnable work;
         private Reply standIn = this;
         private boolean isPassed;
+        private boolean isIdle;
 
         /// A reply to a command without keys that has taken its effect. The connection's next requests do not wait.
         public static Later passed() {
             var later = new Later();
             later.isPassed = true;
             return later;
+        }
+
+        /// A reply to a request that waits for the writes of others, and is no load meanwhile.
+        public static Later idle() {
+            var later = new Later();
+            later.isIdle = true;
+            return later;
+        }
+
+        /// True for a reply of [#idle].
+        public boolean isIdle() {
+            return isIdle;
         }
 
         /// True for a reply of [#passed].

@@ -3,6 +3,7 @@ package io.quorate.core.backup;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.shard.standalone.StandaloneTables;
 import io.quorate.core.store.DatabaseCounts;
+import io.quorate.core.store.FeedRows;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.RowKey;
@@ -35,7 +36,7 @@ final class JoinedRows {
         DatabaseCounts others = counts.others();
         for (WriteSet.Change.Put row : rows) {
             if (row.key().equals(DatabaseCounts.ROW)) continue; // it counts the keys of one partition
-            if (TransactionRows.isOne(row.key()) || strays.has(row)) continue;
+            if (TransactionRows.isOne(row.key()) || FeedRows.isOne(row.key()) || strays.has(row)) continue;
             if (row.key().kind() == RowKey.ORDER_SPACE
                     && !PartitionId.of(partition).isLeaderless()) continue; // a restore makes it anew
             taken.add(isAlone ? row : generations.of(row));

@@ -10,6 +10,7 @@ import io.quorate.core.node.metadata.StoredMetadata;
 import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.slots.TableMap;
 import io.quorate.core.shard.standalone.Adoption;
+import io.quorate.core.store.FeedRows;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.SpanRow;
@@ -153,9 +154,11 @@ public record Restoration<X extends Exception>(Inventory inventory, Source<X> so
     }
 
     /// Transactions are over at a cut, and their rows name the nodes of the former cluster. A move goes on as after a
-    /// crash.
+    /// crash. No cursor of a change feed outlives a restore.
     private static boolean isKeptBy(PartitionId partition, RowKey row) {
-        return partition.isLeaderless() || !TransactionRows.isOne(row) || row.equals(SpanRow.KEY);
+        return partition.isLeaderless()
+                || !TransactionRows.isOne(row) && !FeedRows.isOne(row)
+                || row.equals(SpanRow.KEY);
     }
 
     private SortedMap<Integer, Inventory.Copy> copies() {

@@ -151,6 +151,11 @@ public final class NodeRuntime {
                 .transactions()
                 .network()
                 .join(self, node.shard(), partition -> leaderOf(routing.leaders(), partition), node.replicas()::carry);
+        shard.shard()
+                .transactions()
+                .stamps()
+                .allow(settings.setup().config().quorum().skewMax());
+        shard.shard().feeds().join(shard.shard().transactions().network(), node.replicas()::carry);
         shard.shard().transactions().joinTurns(node.replicas()::carry);
         WatchHandOvers.join(shard.shard().storage(), shard.shard().watches(), node::metadata, node.replicas()::carry);
         shard.shard()

@@ -9,6 +9,7 @@ import io.quorate.core.shard.blocking.BlockingRequests;
 import io.quorate.core.shard.bulk.BulkRequests;
 import io.quorate.core.shard.bulk.SnapshotReads;
 import io.quorate.core.shard.cache.Caches;
+import io.quorate.core.shard.feed.ChangeFeeds;
 import io.quorate.core.shard.forwarding.AwaitedWatches;
 import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.forwarding.RemoteLeaders;
@@ -78,6 +79,7 @@ final class Features {
     final Caches caches;
     final IdleTimes idleTimes;
     final Salt salt;
+    final ChangeFeeds feeds;
     final RequestParser parser;
     final ShardContext shard;
     private final Watermarks watermarks;
@@ -129,6 +131,7 @@ final class Features {
         hotKeys = new HotKeys(shard.env(), shard.partitions());
         caches = new Caches(shard, storage, counts, watches::isWatched);
         idleTimes = new IdleTimes(shard, storage.memory().readBytesMax(), caches::restore);
+        feeds = new ChangeFeeds(shard, storage, authorizer::allows);
         room = new RoomQueue(storage.backpressure(), shard.scheduler());
         parser = new RequestParser(commands(given, storage), shard.errors());
         leaderless = new LeaderlessRequests(shard, storage, table(), forwarding, watermarks, bulk.pace());
@@ -141,7 +144,8 @@ final class Features {
                         pieces.reservations(),
                         longScript,
                         salt.observer(),
-                        spanning.participants));
+                        spanning.participants,
+                        feeds.observer()));
     }
 
     private List<Command> commands(List<Command> given, PartitionContext storage) {
@@ -158,6 +162,7 @@ final class Features {
         all.addAll(new RangeCommands(shard.partitions(), storage.memory().readBytesMax()).commands());
         all.addAll(LeaderlessCommands.commands());
         all.add(replicaCounts.command());
+        all.add(feeds.command());
         all.add(blocking.remote().command());
         return all;
     }
@@ -188,6 +193,7 @@ final class Features {
             if (parked != null) shard.scheduler().end(parked);
             else shard.scheduler().unpark(connection);
             blocking.forget(connection);
+            feeds.forget(connection);
         }
         if (!goesOn || !MultiState.isOpen(connection)) transactions.end(connection);
         shard.gate().forget(connection);
@@ -201,5 +207,6 @@ final class Features {
         spanning.participants.stopped();
         forwarding.awaited().stopped();
         blocking.stopped();
+        feeds.stopped();
     }
 }

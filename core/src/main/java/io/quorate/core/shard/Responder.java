@@ -94,7 +94,13 @@ record Responder(ShardContext shard, Features features, KeyspaceCounts counts, C
         later.begin();
         Runnable answer = () -> answer(request, shard.errors().lateReply(request.command(), later::reply), seen, done);
         if (later.isComplete()) answer.run();
-        else shard.scheduler().awaitReply(request.connection(), WaitReason.REPLY, later, answer);
+        else
+            shard.scheduler()
+                    .awaitReply(
+                            request.connection(),
+                            later.isIdle() ? WaitReason.CHANGES : WaitReason.REPLY,
+                            later,
+                            answer);
     }
 
     /// Answers a run whose writes were refused.

@@ -21,6 +21,7 @@ import io.quorate.core.shard.env.Event;
 import io.quorate.core.shard.env.InternalErrors;
 import io.quorate.core.shard.env.Lifecycle;
 import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.feed.ChangeFeeds;
 import io.quorate.core.shard.forwarding.RemoteLeaders;
 import io.quorate.core.shard.forwarding.ReplicaWait;
 import io.quorate.core.shard.forwarding.SyncCounts;
@@ -306,6 +307,11 @@ public final class Shard {
         return features.caches;
     }
 
+    /// The change feeds.
+    public ChangeFeeds feeds() {
+        return features.feeds;
+    }
+
     /// The times since keys were last used.
     public IdleTimes idleTimes() {
         return features.idleTimes;
@@ -356,9 +362,9 @@ public final class Shard {
         return SessionState.of(connection).readsNewest(partitions, key);
     }
 
-    /// Number of connections that wait for data in keys.
+    /// Number of connections that wait for data in keys, or for changes.
     public int blockedCount() {
-        return scheduler.count(WaitReason.DATA);
+        return scheduler.count(WaitReason.DATA) + scheduler.count(WaitReason.CHANGES);
     }
 
     /// Ends the wait of a connection for data in keys, if it waits.
@@ -366,6 +372,7 @@ public final class Shard {
     /// @param asError whether its request is answered with an error, instead of as if its time were over
     public void unblock(Connection connection, boolean asError) {
         features.blocking.unblock(connection, asError);
+        features.feeds.unblock(connection, asError);
     }
 
     /// The script that runs for longer than a turn, if there is one.
@@ -515,6 +522,7 @@ public final class Shard {
         features.leaderless.tick();
         features.caches.tick();
         features.idleTimes.tick();
+        features.feeds.tick();
         for (Partition partition : partitions.all()) {
             if (partition.sweepPlans().isEmpty() || !partition.takesWrites()) continue;
             long nowMillis = partition.nowMillis();

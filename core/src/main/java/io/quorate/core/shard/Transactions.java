@@ -11,6 +11,7 @@ import io.quorate.core.shard.coordinator.SpanningRequests;
 import io.quorate.core.shard.coordinator.TransactionCounts;
 import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.multi.Watches;
+import io.quorate.core.shard.participant.FeedStamps;
 import io.quorate.core.shard.participant.Participants;
 import io.quorate.core.shard.participant.TransactionListing;
 import io.quorate.core.shard.partition.CutViews;
@@ -36,6 +37,7 @@ public final class Transactions {
     final Participants participants;
     final SpanningRequests requests;
     private final TxnNetwork network;
+    private final FeedStamps stamps;
     private final Cuts cuts;
     private final Turns turns;
     private final ShardContext shard;
@@ -54,6 +56,7 @@ public final class Transactions {
             Predicate<RowForm> forms) {
         this.shard = shard;
         network = new TxnNetwork(shard.env());
+        stamps = new FeedStamps(shard.env(), shard.partitions(), shard.rules());
         var attempts = new Attempts(shard, network, storage.memory().readBytesMax());
         participants = new Participants(
                 new Participants.Surroundings(
@@ -64,6 +67,7 @@ public final class Transactions {
                         watches,
                         reservations,
                         commitWait,
+                        stamps,
                         forms,
                         blocking::serveKeys,
                         row -> blocking.keyWaits().count(row) > 0),
@@ -96,6 +100,10 @@ public final class Transactions {
         List<Command> all = new ArrayList<>(new TransactionListing(shard, participants).commands());
         all.add(cuts.command());
         return all;
+    }
+
+    public FeedStamps stamps() {
+        return stamps;
     }
 
     public Cuts cuts() {

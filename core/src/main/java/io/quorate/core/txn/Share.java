@@ -1,6 +1,7 @@
 package io.quorate.core.txn;
 
 import io.quorate.core.store.DatabaseCounts;
+import io.quorate.core.store.FeedRows;
 import io.quorate.core.store.RowForm;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.wire.ByteSink;
@@ -14,7 +15,17 @@ import java.util.List;
 /// @param newCount the generations 1 to this number stand for new ones, which the partition's leader gives out
 /// @param counts the difference to the partition's [DatabaseCounts]: other writes change them meanwhile
 /// @param forms the forms for which the data folder must be prepared
-public record Share(WriteSet writes, int newCount, DatabaseCounts counts, List<RowForm> forms) {
+/// @param feeds see [FeedNotes.Recorder#digest]; 0 if the coordinator knows no change feed
+public record Share(WriteSet writes, int newCount, DatabaseCounts counts, List<RowForm> forms, long feeds) {
+    /// The stamp of the events among the writes, which come last; 0 if there are none.
+    public long stamp() {
+        return !writes.changes().isEmpty()
+                        && writes.changes().getLast() instanceof WriteSet.Change.Put put
+                        && FeedRows.isEvent(put.key())
+                ? FeedRows.placeOf(put.key()).stamp()
+                : 0;
+    }
+
     /// The same writes with real generations.
     ///
     /// @param first the first of [#newCount] unused generations
@@ -28,7 +39,11 @@ public record Share(WriteSet writes, int newCount, DatabaseCounts counts, List<R
                             : change);
         }
         return new Share(
-                new WriteSet(0, writes.keyCountChange(), writes.expiringCountChange(), changes), 0, counts, forms);
+                new WriteSet(0, writes.keyCountChange(), writes.expiringCountChange(), changes),
+                0,
+                counts,
+                forms,
+                feeds);
     }
 
     /// True if the writes begin with the deletion of a database.
@@ -46,6 +61,7 @@ public record Share(WriteSet writes, int newCount, DatabaseCounts counts, List<R
         sink.putVarint(newCount);
         sink.putSized(counts.encode());
         Lists.put(sink, forms, form -> sink.putText(form.name()));
+        if (feeds != 0) sink.putLong(feeds);
     }
 
     static Share decode(ByteSource source) {
@@ -53,6 +69,7 @@ public record Share(WriteSet writes, int newCount, DatabaseCounts counts, List<R
                 WriteSet.decode(source),
                 Lists.number(source),
                 DatabaseCounts.decode(source.getSized()),
-                Lists.get(source, () -> source.getOneOf(RowForm.values())));
+                Lists.get(source, () -> source.getOneOf(RowForm.values())),
+                source.remaining() > 0 ? source.getLong() : 0);
     }
 }

@@ -161,6 +161,7 @@ public final class TxnCodec {
         });
         put(shown.isWatchBroken(), sink);
         shown.counts().ifPresent(counts -> counts.encode(sink));
+        if (shown.latest() != 0) sink.putLong(shown.latest());
     }
 
     private static void put(Page.Row row, ByteSink sink) {
@@ -240,7 +241,8 @@ public final class TxnCodec {
                 rows,
                 pages,
                 flag(source),
-                hasCounts ? Optional.of(SpanRow.Counts.decode(source)) : Optional.empty());
+                hasCounts ? Optional.of(SpanRow.Counts.decode(source)) : Optional.empty(),
+                source.remaining() > 0 ? source.getLong() : 0);
     }
 
     private static Page.Row row(ByteSource source) {

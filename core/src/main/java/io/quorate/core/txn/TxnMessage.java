@@ -124,6 +124,7 @@ public sealed interface TxnMessage extends Versioned {
     /// @param rows for the prefixes and then the rows, in order; null for a row that does not exist
     /// @param pages one for each scan, and then one for the listing of a [Whole]
     /// @param counts the partition's numbers of keys, for a [Whole] without a listing
+    /// @param latest the partition's time at this read; 0 if the leader knows no change feed
     record Shown(
             Header header,
             Grant grant,
@@ -131,7 +132,8 @@ public sealed interface TxnMessage extends Versioned {
             List<Page.@Nullable Row> rows,
             List<Page> pages,
             boolean isWatchBroken,
-            Optional<SpanRow.Counts> counts)
+            Optional<SpanRow.Counts> counts,
+            long latest)
             implements Answer {
         public Shown(
                 Header header,
@@ -140,7 +142,7 @@ public sealed interface TxnMessage extends Versioned {
                 List<Page.@Nullable Row> rows,
                 List<Page> pages,
                 boolean isWatchBroken) {
-            this(header, grant, time, rows, pages, isWatchBroken, Optional.empty());
+            this(header, grant, time, rows, pages, isWatchBroken, Optional.empty(), 0);
         }
 
         /// The bytes of all rows.

@@ -201,7 +201,8 @@ public sealed interface Change extends Versioned {
     ///
     /// @param version version of the pending definition
     /// @param partition the partition's number in its placement
-    /// @param millis the partition's time if the table moves away, see [TableTimes]; else 0
+    /// @param millis the partition's time if the table moves away, see [TableTimes], or leaves events behind; else
+    ///     0
     record TableClosed(String name, long version, int partition, long millis) implements Change {
         /// A change without a time.
         public TableClosed(String name, long version, int partition) {
@@ -211,6 +212,14 @@ public sealed interface Change extends Versioned {
         @Override
         public int levelNeeded() {
             return millis == 0 ? FeatureLevel.FIRST : FeatureLevel.WATERMARKS;
+        }
+    }
+
+    /// The events that a table has left in a former placement are older than its `changes`.
+    record FeedReleased(String table, int placement, long untilMillis) implements Change {
+        @Override
+        public int levelNeeded() {
+            return FeatureLevel.FEEDS;
         }
     }
 

@@ -67,6 +67,7 @@ public final class ChangeCodec {
     private static final int GATHERED = 51;
     private static final int PLACEMENT_SPREAD = 52;
     private static final int WEIGHED = 53;
+    private static final int FEED_RELEASED = 54;
 
     private ChangeCodec() {}
 
@@ -119,6 +120,12 @@ public final class ChangeCodec {
                 sink.putByte(PLACEMENT_ADDED);
                 Table.encode(added.of(), sink);
                 Fields.put(sink, added.replicas(), ReplicaSet::encode);
+            }
+            case Change.FeedReleased released -> {
+                sink.putByte(FEED_RELEASED);
+                sink.putText(released.table());
+                sink.putVarint(released.placement());
+                sink.putVarint(released.untilMillis());
             }
             case Change.PlacementDropped dropped -> {
                 sink.putByte(PLACEMENT_DROPPED);
@@ -382,6 +389,8 @@ public final class ChangeCodec {
             case PLACEMENT_ADDED ->
                 new Change.PlacementAdded(
                         Table.decodePlacement(source), Fields.list(source, NodeId.BYTES, ReplicaSet::decode));
+            case FEED_RELEASED ->
+                new Change.FeedReleased(source.getText(), Fields.smallNumber(source), source.getVarint());
             case PLACEMENT_DROPPED -> new Change.PlacementDropped(Fields.smallNumber(source));
             case TABLE_CREATED -> new Change.TableCreated(Table.decode(source), source.getVarint(), source.getLong());
             case TABLE_ALTERED -> new Change.TableAltered(Table.decode(source), source.getVarint(), source.getLong());

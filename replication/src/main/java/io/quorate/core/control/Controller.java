@@ -399,7 +399,9 @@ public final class Controller {
                         && !placement.partitions().stream().allMatch(its -> choice.hasLivingMajority(its.current()));
                 // The ranges of a table are never used again.
                 long keptNanos = placement.of().isRanged() ? config.takeOverNanos() : config.steadyAfterNanos();
-                if (isStuck || unusedNanos >= keptNanos) changes.add(new Change.PlacementDropped(placement.id()));
+                boolean isDue =
+                        unusedNanos >= keptNanos && !metadata.tables().feeds().keep(placement.id());
+                if (isStuck || isDue) changes.add(new Change.PlacementDropped(placement.id()));
             }
         }
 

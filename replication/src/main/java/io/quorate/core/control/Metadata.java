@@ -9,12 +9,12 @@ import io.quorate.core.identity.ShardId;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.table.Feeds;
 import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Table;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
-import io.quorate.core.wire.MalformedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -133,6 +133,7 @@ public record Metadata(
             case Change.TableAltered altered -> tableAltered(altered);
             case Change.TableDropped dropped -> with(tables.dropped(dropped, index + 1, this::partitionCount));
             case Change.TableClosed closed -> tableClosed(closed, rules);
+            case Change.FeedReleased released -> with(FeedChanges.released(tables, released));
             case Change.TableOccupied occupied -> with(tables.occupied(occupied, index + 1));
             case Change.LearnerAdded added -> learnerAdded(added);
             case Change.FollowersSet set ->
@@ -227,9 +228,10 @@ public record Metadata(
                 .orElseGet(() -> Placement.bornCount(table.placement(), placements.initial(partitioning)));
     }
 
-    /// The placements as a table needs them that is about to get other partitions. A range table begins afresh.
+    /// The placements as a table needs them that is about to get other partitions. A range table begins afresh,
+    /// unless it has left events in its former ranges.
     private Placements roomFor(Table table) {
-        if (!table.placement().isRanged()) return placements;
+        if (!table.placement().isRanged() || FeedChanges.keeps(this, table.placement())) return placements;
         unless(
                 placements.hasRoomFor(table.placement()),
                 "this cluster has had as many range tables as it can: restore a backup into a new one");
@@ -321,7 +323,7 @@ public record Metadata(
                 ? Math.min(founders.level(), FeatureLevel.SHARDS)
                 : Math.min(founders.level(), FeatureLevel.LIBRARIES);
         if (founders.level() >= FeatureLevel.ONE_REDIS) {
-            known = Math.min(founders.level(), FeatureLevel.WEIGHTS);
+            known = Math.min(founders.level(), FeatureLevel.FEEDS);
             founders = founders.ordering(PipelineOrder.CONNECTION);
         }
         int shardCount = known < FeatureLevel.SHARDS
@@ -360,10 +362,20 @@ public record Metadata(
                 .toList();
     }
 
+    /// The placements that have a table's keys, or events of its change feed.
+    public List<Placement> feedPlacementsOf(String table) {
+        TableEntry entry = tables.byName().get(table);
+        Feeds.Feed feed = tables.feeds().byTable().get(table);
+        if (entry == null || feed == null) return List.of();
+        return placements.byId().values().stream()
+                .filter(its -> entry.needs(its.of()) || feed.former().containsKey(its.id()))
+                .toList();
+    }
+
     private Metadata placementDropped(int id) {
         Placement placement = placements.byId().get(id);
         unless(placement == null || !tables.use(placement.of()), "a table needs the placement " + id);
-        return with(placements.dropped(id));
+        return with(tables, placements.dropped(id));
     }
 
     private Metadata leaderlessPlaced(Change.LeaderlessPlaced placed) {
@@ -392,7 +404,10 @@ public record Metadata(
         Optional<PlacementClass> left = former.filter(was -> was.quorum().isEmpty())
                 .map(Table::placement)
                 .filter(was -> !was.equals(table.placement()));
-        boolean isShared = left.isPresent() && (!tables.isAloneInItsPlacement(name) || tables.use(table.placement()));
+        boolean isShared = left.isPresent()
+                && (!tables.isAloneInItsPlacement(name)
+                        || tables.use(table.placement())
+                        || FeedChanges.keeps(this, table.placement()));
         boolean isDividedOtherwise =
                 left.filter(was -> !was.isDividedAs(table.placement())).isPresent();
         boolean mustBeEmpty = isOtherwise
@@ -413,7 +428,7 @@ public record Metadata(
     private Metadata tableClosed(Change.TableClosed closed, Rules rules) {
         Optional<Placements> erased = placements.erased(closed);
         if (erased.isPresent()) return with(erased.get());
-        Tables changed = tables.closed(closed, index + 1, rules);
+        Tables changed = FeedChanges.closed(this, closed, rules).closed(closed, index + 1, rules);
         changed.find(closed.name())
                 .filter(entry -> entry.phase() == TableEntry.Phase.OPEN)
                 .ifPresent(entry -> unless(
@@ -436,13 +451,16 @@ public record Metadata(
         Metadata without = with(tables.without(abandoned.name(), index + 1));
         if (table.quorum().isPresent() || !rules.hold(Rule.DROPPED_KEYS_ARE_ERASED)) return without;
         int id = placementOf(table).orElseThrow(() -> new RefusedException("the table has no partitions"));
-        boolean isShared = without.tables.use(table.placement());
+        boolean isShared =
+                without.tables.use(table.placement()) || without.tables.feeds().keep(id);
         return without.atLevel(index, level).with(isShared ? placements.abandoned(id, entry) : placements.dropped(id));
     }
 
     private Metadata rebuilt(Change.Rebuilt rebuilt, Rules rules) {
         unless(members.isRunning(rebuilt.leader()), "process " + rebuilt.leader() + " does not run on its node");
-        return with(placements.changed(rebuilt.partition(), state -> state.rebuilt(rebuilt, members, rules)));
+        return with(
+                FeedChanges.rebuilt(this, rebuilt.partition()),
+                placements.changed(rebuilt.partition(), state -> state.rebuilt(rebuilt, members, rules)));
     }
 
     private Metadata learnerAdded(Change.LearnerAdded added) {
@@ -483,7 +501,7 @@ public record Metadata(
                 clusterId,
                 partitioning,
                 members,
-                changed,
+                changed.with(changed.feeds().within(placed.byId().keySet())),
                 placed,
                 leaderless.retained(changed),
                 level,

@@ -2,6 +2,7 @@ package io.quorate.core.control;
 
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.partition.Partitioning;
+import io.quorate.core.table.Feeds;
 import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -24,12 +25,19 @@ final class MetadataCodec {
     /// The version from [FeatureLevel#GATHERING] on.
     private static final int WITH_GATHERING = 5;
 
+    /// The version of a cluster that has had a change feed.
+    private static final int WITH_FEEDS = 6;
+
     private MetadataCodec() {}
 
     static void encode(Metadata metadata, ByteSink sink) {
         int level = metadata.level();
         boolean hasConditions = level >= FeatureLevel.REPAIR;
-        if (metadata.shards().count() > 1 || level >= FeatureLevel.GATHERING) {
+        if (!metadata.tables().feeds().equals(Feeds.NONE)) {
+            sink.putByte(WITH_FEEDS);
+            metadata.tables().feeds().encode(sink);
+            metadata.shards().encode(sink);
+        } else if (metadata.shards().count() > 1 || level >= FeatureLevel.GATHERING) {
             sink.putByte(level >= FeatureLevel.GATHERING ? WITH_GATHERING : WITH_SHARDS);
             metadata.shards().encode(sink);
         } else {
@@ -61,15 +69,16 @@ final class MetadataCodec {
 
     static Metadata decode(ByteSource source) {
         int version = source.getByte();
-        if (version < VERSION || version > WITH_GATHERING)
+        if (version < VERSION || version > WITH_FEEDS)
             throw new MalformedException("metadata of unknown version " + version);
         try {
+            Feeds feeds = version >= WITH_FEEDS ? Feeds.decode(source) : Feeds.NONE;
             Shards shards = version >= WITH_SHARDS ? Shards.decode(source) : Shards.ONE;
             long index = source.getVarint();
             long clusterId = source.getLong();
             var partitioning = new Partitioning(Fields.smallNumber(source));
             Members members = Members.decode(source, version >= WITH_CONDITIONS);
-            Tables tables = Tables.decode(source);
+            Tables tables = Tables.decode(source).with(feeds);
             int earlier = version >= WITH_SPANS ? FeatureLevel.MOVES : FeatureLevel.FIRST;
             Placements placements =
                     Placements.decode(source, version >= WITH_GATHERING ? FeatureLevel.GATHERING : earlier);

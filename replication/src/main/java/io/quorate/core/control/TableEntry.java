@@ -1,12 +1,15 @@
 package io.quorate.core.control;
 
 import io.quorate.core.partition.HashSlot;
+import io.quorate.core.partition.KeyScope;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Table;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -126,6 +129,53 @@ public record TableEntry(
                 .of(table.placement())
                 .filter(target -> target.spans().common() != Spans.NO_COMMON && again < span.endSlot())
                 .map(_ -> new Rest(span.inSlots(again, span.endSlot()), true));
+    }
+
+    /// The table's keys in a partition.
+    public List<KeyScope> scopesIn(PartitionId partition, Placements placements) {
+        Placement own = placements.byId().get(partition.placement());
+        if (own == null || !needs(own.of())) return List.of();
+        List<KeyScope> scopes = scopesOf(own, partition.number());
+        Placement old = former.filter(_ -> isRelocating())
+                .flatMap(was -> placements.of(was.placement()))
+                .orElse(null);
+        Placement next = placements.of(table.placement()).orElse(null);
+        if (old == null || next == null) return scopes;
+
+        List<KeyScope> parts = new ArrayList<>();
+        if (own.id() == old.id()) {
+            for (boolean areGathered : List.of(false, true)) {
+                int left = endOfLeft(partition.number(), areGathered);
+                for (KeyScope side : KeyScope.of(KeySpan.ALL, next.spans().gathered(), areGathered))
+                    side.inSlots(left, HashSlot.COUNT).ifPresent(rest -> addCommon(scopes, rest, parts));
+            }
+            return parts;
+        }
+        for (Spans.Owner owner : old.spans().ownersWithCommon()) {
+            int left =
+                    endOfLeft(owner.number(), partition.number() == own.spans().common());
+            for (KeyScope theirs : scopesOf(old, owner.number()))
+                theirs.inSlots(0, left).ifPresent(gone -> addCommon(scopes, gone, parts));
+        }
+        return parts;
+    }
+
+    /// The slot up to which some keys have left an old partition; may lie outside the slots.
+    private int endOfLeft(int number, boolean areGathered) {
+        return moved.getOrDefault(number, 0) - placeOf(0, areGathered);
+    }
+
+    private static List<KeyScope> scopesOf(Placement placement, int number) {
+        Spans spans = placement.spans();
+        return spans.shares()
+                .get(number)
+                .span()
+                .map(span -> KeyScope.of(span, spans.gathered(), number == spans.common()))
+                .orElse(List.of());
+    }
+
+    private static void addCommon(List<KeyScope> scopes, KeyScope other, List<KeyScope> into) {
+        for (KeyScope scope : scopes) scope.and(other).ifPresent(into::add);
     }
 
     /// True if the partitions of a placement class hold the table's keys, or will hold them.

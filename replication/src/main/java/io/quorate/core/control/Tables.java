@@ -5,6 +5,7 @@ import static io.quorate.core.control.RefusedException.unless;
 import io.quorate.core.control.TableEntry.Phase;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.table.Feeds;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableName;
@@ -26,7 +27,8 @@ import java.util.function.ToIntFunction;
 /// @param lastGone the metadata's index when a table was last dropped, or failed to open; 0 if that never happened
 /// @param byName includes tables that are being created or dropped
 /// @param times encoded at the end of the metadata
-public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableTimes times) {
+/// @param feeds encoded at its beginning, once there has been one
+public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableTimes times, Feeds feeds) {
     static final Tables NONE = new Tables(0, Collections.emptySortedMap());
 
     /// Bounds memory: every node keeps all definitions, and looks one up for each key.
@@ -39,9 +41,9 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
         byName = Sorted.copyOf(byName);
     }
 
-    /// Tables of which none has moved.
+    /// Tables of which none has moved, or has a change feed.
     public Tables(long lastGone, SortedMap<String, TableEntry> byName) {
-        this(lastGone, byName, TableTimes.NONE);
+        this(lastGone, byName, TableTimes.NONE, Feeds.NONE);
     }
 
     /// The tables, in whatever phase.
@@ -160,9 +162,10 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
                 table.quorum().isEmpty() && !table.spread().isSalted(),
                 "ADOPT needs a table with leaders and without salt");
         Table former = table.in(known(TableName.DEFAULT).table().placement());
-        return former.placement().equals(table.placement())
+        Tables begun = former.placement().equals(table.placement())
                 ? with(new TableEntry(table, now, adopted.wish(), Phase.ALTERING, numbers(table, counts)))
                 : relocating(table, former, now, adopted.wish(), counts);
+        return begun.with(begun.feeds.renewed(TableName.DEFAULT));
     }
 
     private Tables relocating(Table table, Table former, long now, long wish, ToIntFunction<Table> counts) {
@@ -318,15 +321,23 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
     }
 
     Tables with(TableEntry entry) {
-        return new Tables(lastGone, Sorted.with(byName, entry.table().name(), entry), times);
+        return new Tables(
+                lastGone,
+                Sorted.with(byName, entry.table().name(), entry),
+                times,
+                feeds.following(entry.table(), entry.wish()));
     }
 
     Tables with(TableTimes changed) {
-        return new Tables(lastGone, byName, changed);
+        return new Tables(lastGone, byName, changed, feeds);
+    }
+
+    Tables with(Feeds changed) {
+        return changed.equals(feeds) ? this : new Tables(lastGone, byName, times, changed);
     }
 
     Tables without(String name, long now) {
-        return new Tables(now, Sorted.without(byName, name), times.without(name));
+        return new Tables(now, Sorted.without(byName, name), times.without(name), feeds.without(name));
     }
 
     void encode(ByteSink sink) {

@@ -511,6 +511,7 @@ public final class ClusterNode implements PeerListener, Membership {
             if (metadata.tables().byName().values().stream()
                     .anyMatch(entry -> entry.table().levelNeeded() >= FeatureLevel.CAPACITY))
                 observer.prepareFor(RowForm.CAPACITY);
+            if (metadata.tables().feeds().lastNumber() > 0) observer.prepareFor(RowForm.FEEDS);
         }
 
         @Override

@@ -429,6 +429,7 @@ public final class TableCommands {
             Optional<Geography> regions,
             Predicate<byte[]> isShown) {
         List<String> lines = new ArrayList<>(TableExplanation.of(table, setting, measured));
+        if (!table.changes().isOff()) lines.add(table.changes().explain(table.name()));
         if (table.capacity().isBounded()) lines.add(table.capacity().explain(usedBytes.applyAsLong(table.name())));
         regions.ifPresent(its -> lines.addAll(new RegionExplanation(table, its).lines()));
         lines.addAll(SpreadAdvice.of(table, setting, view));

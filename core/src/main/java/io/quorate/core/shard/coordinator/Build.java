@@ -152,7 +152,7 @@ final class Build {
 
     private void append(List<WriteSet.Change> changes, List<RowForm> forms, Runnable then) {
         var writes = new WriteSet(0, 0, 0, changes);
-        var share = new Share(writes, 0, DatabaseCounts.NONE, forms);
+        var share = new Share(writes, 0, DatabaseCounts.NONE, forms, 0);
         attempt.askEach(
                 attempt.parts().stream()
                         .filter(part -> part.number == home && !changes.isEmpty())

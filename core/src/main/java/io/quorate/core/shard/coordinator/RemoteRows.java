@@ -4,10 +4,12 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.FeatureLevel;
+import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.script.LongScript;
 import io.quorate.core.store.DatabaseCounts;
+import io.quorate.core.store.FeedNotes;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.KeptRows;
@@ -79,6 +81,7 @@ final class RemoteRows implements Span {
         long expiringCountChange;
         DatabaseCounts counts = DatabaseCounts.NONE;
         int newCount;
+        boolean isFlushed;
     }
 
     private final Partitions partitions;
@@ -96,6 +99,10 @@ final class RemoteRows implements Span {
     /// The partition of the request's first key, which keeps its token of `ONCE`; negative if it has no key.
     private int first = -1;
     private long time;
+
+    /// The highest time of any read; 0 without change feeds.
+    private long latest;
+
     private int missCount;
     private @Nullable AllKeys all;
 
@@ -323,6 +330,7 @@ final class RemoteRows implements Span {
     void take(Needs needs, TxnMessage.Shown shown) {
         int partition = shown.header().partition();
         time = Math.max(time, shown.time());
+        latest = Math.max(latest, shown.latest());
         if (all != null && shown.counts().isPresent()) {
             all.take(partition, shown.counts().get());
             fetched.add(DatabaseCounts.ROW, all.sum().others().encode());
@@ -424,6 +432,7 @@ final class RemoteRows implements Span {
                             standIn ->
                                     Objects.requireNonNull(real.apply(standIn)).real()));
         }
+        long feeds = addEvents(transaction, gathered);
         // A record without changes makes the reply wait for the replicas.
         if (changes.isEmpty() && first >= 0) gathered.putIfAbsent(first, new Gathered());
         List<RowForm> forms = formsOf(transaction);
@@ -433,8 +442,33 @@ final class RemoteRows implements Span {
                         new WriteSet(0, its.keyCountChange, its.expiringCountChange, its.changes),
                         its.newCount,
                         its.counts,
-                        forms)));
+                        forms,
+                        feeds)));
         return shares;
+    }
+
+    /// Ends the writes of each partition with the events of its keys.
+    ///
+    /// @return see [Share#feeds]
+    private long addEvents(Transaction transaction, SortedMap<Integer, Gathered> gathered) {
+        FeedNotes notes = transaction.feedNotes();
+        if (notes == null) return 0;
+        if (!transaction.rules().hold(Rule.SHARE_CARRIES_EVENTS))
+            return notes.recorder().digest();
+        List<Integer> flushed = gathered.entrySet().stream()
+                .filter(each -> each.getValue().isFlushed)
+                .map(Map.Entry::getKey)
+                .toList();
+        notes.recorder()
+                .forEachEvent(
+                        transaction,
+                        Math.max(time, latest),
+                        flushed,
+                        key -> partitionOf(key.head()),
+                        (row, partition) -> Objects.requireNonNull(gathered.get(partition))
+                                .changes
+                                .add(row));
+        return notes.recorder().digest();
     }
 
     static List<RowForm> formsOf(Transaction transaction) {
@@ -453,6 +487,7 @@ final class RemoteRows implements Span {
             SpanRow.Counts change = left.plus(before.negated());
             var share = new Gathered();
             share.changes.addAll(ranges);
+            share.isFlushed = true;
             share.keyCountChange = change.keys();
             share.expiringCountChange = change.expiring();
             share.counts = change.others();

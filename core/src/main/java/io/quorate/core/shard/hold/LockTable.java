@@ -109,12 +109,17 @@ public final class LockTable {
 
         @Override
         public long oldestWriteTime() {
-            return holds.stream()
-                    .filter(hold -> hold.kind() == Hold.Kind.WRITE && !hold.claims.isEmpty())
-                    .mapToLong(Hold::time)
-                    .min()
-                    .orElse(Long.MAX_VALUE);
+            return LockTable.this.oldestWriteTime();
         }
+    }
+
+    /// See [RowGate#oldestWriteTime].
+    public long oldestWriteTime() {
+        return holds.stream()
+                .filter(hold -> hold.kind() == Hold.Kind.WRITE && !hold.claims.isEmpty())
+                .mapToLong(Hold::time)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     /// True while a [Hold.Kind#FREEZE] is granted.

@@ -7,10 +7,13 @@ import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.WaitReason;
+import io.quorate.core.store.RowKey;
 import io.quorate.core.table.Table;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Takes the requests from the front of a pipeline that may share a transaction, and estimates what that would save.
@@ -50,6 +53,10 @@ final class Candidates {
     private final Connection connection;
     private final Iterator<Connection.Incoming> queued;
     private final List<Member> members = new ArrayList<>();
+
+    /// The written keys that have a change feed. A transaction has one event for each, so none may be written
+    /// twice.
+    private final Set<RowKey> fedKeys = new LinkedHashSet<>();
 
     /// The requests that would be under way if all ran singly.
     private final Away away = new Away();
@@ -163,6 +170,8 @@ final class Candidates {
         for (byte[] argument : request.arguments()) bytes += argument.length;
         for (byte[] key : request.command().keysOf(request.arguments())) {
             Table table = shard.partitions().tableOf(key);
+            if (!table.changes().isOff() && request.command().mayWrite() && !fedKeys.add(RowKey.ofName(key)))
+                return false;
             if (table.spread().isSalted() && connection.incoming().size() < SALTED_QUEUE_MIN) return false;
             if (table.capacity().isBounded())
                 bytesMax = Math.min(bytesMax, table.capacity().bytesMax() / QUOTA_SHARE);

@@ -244,7 +244,14 @@ final class Participant {
         if (isWatchBroken) transaction.seeAll();
         branch.seen = Math.max(branch.seen, transaction.seenLsn());
         leader.answer(new TxnMessage.Shown(
-                read.header(), branch.grant, branch.hold.time(), rows, pages, isWatchBroken, counts));
+                read.header(),
+                branch.grant,
+                branch.hold.time(),
+                rows,
+                pages,
+                isWatchBroken,
+                counts,
+                leader.shard.stamps().timeOfRead(transaction)));
     }
 
     private void release(TxnMessage.Release release, Branch branch) {
@@ -291,13 +298,19 @@ final class Participant {
                     branch,
                     intent,
                     put.key(),
-                    leader.append(new WriteSet(time + prepare.share().newCount(), 0, 0, List.of(put))));
+                    leader.append(new WriteSet(lastTime(time, prepare.share()), 0, 0, List.of(put))));
         }
         answerWhenCommitted(prepare.header(), branch.offset, Ack.MAJORITY, Why.BROKEN, Rule.DECIDE_AFTER_INTENTS);
     }
 
+    /// The last time that the record of a share covers: those of its generations, and the stamp of its events.
+    private long lastTime(long time, Share share) {
+        return Math.max(time + share.newCount(), leader.holds(Rule.STAMP_ADVANCES_CLOCK) ? share.stamp() : 0);
+    }
+
     /// Checks the keys that a hold on the whole partition writes: a listing has shown them without a check.
     private Share admitted(Branch branch, Share share) {
+        leader.shard.stamps().admit(partition, share);
         if (share.flushes()) WholeReads.requireOpenTable(leader);
         if (!branch.hold.isWhole()) return admitted(share);
         List<RowKey> heads = new ArrayList<>();
@@ -340,8 +353,8 @@ final class Participant {
         Share share = admitted(branch, decide.share()).withGenerations(transaction.time());
         var decision = new Decision(branch.id, decide.participants());
         WriteSet.Change.Put row = decision.participants().isEmpty() ? null : decisions.rowOf(decision);
-        branch.offset = leader.append(Leadership.applying(
-                transaction, share, row, transaction.time() + decide.share().newCount()));
+        branch.offset = leader.append(
+                Leadership.applying(transaction, share, row, lastTime(transaction.time(), decide.share())));
         answerWhenCommitted(decide.header(), branch.offset, decide.ack(), Why.UNKNOWN, Rule.FINISH_AFTER_DECISION);
         if (row == null) {
             leader.locks().close(branch.hold, leader.shard.serveKeys());

@@ -65,6 +65,7 @@ public final class Participants implements PartitionObserver {
             Watches watches,
             Reservations reservations,
             CommitWait commitWait,
+            FeedStamps stamps,
             Predicate<RowForm> forms,
             Runnable serveKeys,
             Predicate<RowKey> isAwaited) {}

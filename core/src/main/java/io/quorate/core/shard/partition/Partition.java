@@ -12,6 +12,7 @@ import io.quorate.core.shard.gc.SweepPlan;
 import io.quorate.core.shard.gc.WaiterReplyGc;
 import io.quorate.core.shard.hold.LockTable;
 import io.quorate.core.shard.slots.SlotRange;
+import io.quorate.core.store.FeedRows;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyEvents;
@@ -76,6 +77,12 @@ public final class Partition {
 
     /// Highest time of a record.
     private long writtenTime;
+
+    /// Highest time of a record that this node has appended in its present reign; 0 if there is none.
+    private long appendedTime;
+
+    /// Offset of the last such record whose sync was asked for at once.
+    private long syncingOffset;
 
     /// Offset up to which the store has flushed this partition.
     private long flushedOffset;
@@ -281,6 +288,17 @@ public final class Partition {
         return writtenTime;
     }
 
+    /// Highest time of a record of this reign; 0 if there is none. Unlike [#writtenTime], it lasts once the log is
+    /// committed.
+    public long appendedTime() {
+        return appendedTime;
+    }
+
+    /// True if the whole log will be synced without a further record.
+    public boolean isSyncing() {
+        return syncingOffset == rows.newestLsn();
+    }
+
     /// Highest hybrid time found in the log or handed out since.
     public long latestTime() {
         return clock.latest();
@@ -310,6 +328,8 @@ public final class Partition {
     public long appendQuietly(WriteSet writeSet, Demand demand) {
         long offset = log.append(writeSet, demand);
         witness(writeSet.time());
+        appendedTime = Math.max(appendedTime, writeSet.time());
+        if (demand.isSynced()) syncingOffset = offset;
         becomeNewest(offset, writeSet);
         return offset;
     }
@@ -317,6 +337,7 @@ public final class Partition {
     private long appendRecord(WriteSet writeSet, Demand demand, @Nullable Caller writer) {
         long offset = appendQuietly(ordered == null ? writeSet : OrderIndex.following(writeSet, ordered), demand);
         if (tap != null) tap.accept(writeSet);
+        if (log.hasKeys() && FeedRows.haveEvents(writeSet)) observers.forEach(each -> each.recorded(this, writeSet));
         if (log.hasKeys())
             for (int i = 0; i < observers.size(); i++) observers.get(i).wrote(writeSet, writer);
         return offset;
@@ -349,18 +370,23 @@ public final class Partition {
         ownership.wrote(offset, writeSet, rows.appliedLsn());
     }
 
-    /// False for most writes, which change only heads and elements.
+    /// False for most writes, which change only heads and elements, and add their events.
     private static boolean concernsSweeps(WriteSet writeSet) {
         for (WriteSet.Change change : writeSet.changes()) {
             if (!(change instanceof WriteSet.Change.OfRow row)) return true;
             int kind = row.key().kind();
-            if (kind != RowKey.HEAD_SPACE && kind != RowKey.ELEMENT_SPACE && kind != RowKey.ORDER_SPACE) return true;
+            if (kind != RowKey.HEAD_SPACE
+                    && kind != RowKey.ELEMENT_SPACE
+                    && kind != RowKey.ORDER_SPACE
+                    && !FeedRows.isOne(row.key())) return true;
         }
         return false;
     }
 
     /// Drops everything above an offset, because this node no longer leads.
     public void cutAfter(long offset) {
+        appendedTime = 0;
+        syncingOffset = 0;
         feed.cutAfter(this, offset);
         cuts.cutAfter(offset);
         ownership.cutAfter(offset);

@@ -18,6 +18,9 @@ public interface PartitionObserver {
     /// @param writer the client that has sent the request; null if there is none
     default void wrote(WriteSet writeSet, @Nullable Caller writer) {}
 
+    /// As [#wrote], for a write with events of a change feed.
+    default void recorded(Partition partition, WriteSet writeSet) {}
+
     /// Learns of a record that another process has written, just before a replica applies it.
     ///
     /// @param ages the greatest possible age of that replica's state at a moment; empty if it is unknown

@@ -5,6 +5,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Layout;
 import io.quorate.core.feature.Feature;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.shard.slots.FeedMap;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.shard.slots.TableSite;
 import io.quorate.core.table.PipelineOrder;
@@ -145,6 +146,9 @@ public interface Partitions {
 
     /// The tables and partitions, for bulk reads.
     KnownTables knownTables();
+
+    /// See [SlotMap#feeds].
+    FeedMap feeds();
 
     /// The partitions of a table; empty if there is no such table.
     Optional<TableSite> siteOf(String table);

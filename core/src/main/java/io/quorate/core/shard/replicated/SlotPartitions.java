@@ -19,6 +19,7 @@ import io.quorate.core.shard.partition.PartitionContext;
 import io.quorate.core.shard.partition.PartitionLog;
 import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.partition.Target;
+import io.quorate.core.shard.slots.FeedMap;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.shard.slots.SlotRange;
 import io.quorate.core.shard.slots.TableSite;
@@ -242,6 +243,11 @@ final class SlotPartitions implements Partitions {
     @Override
     public boolean isAlone() {
         return false;
+    }
+
+    @Override
+    public FeedMap feeds() {
+        return map.feeds();
     }
 
     @Override

@@ -56,7 +56,7 @@ final class TableDuties {
         final TableEntry entry;
         final KeySearch search;
         final long recordOffset;
-        /// The time of the record, if the table takes it along; else 0.
+        /// The time of the record, if the table takes it along or leaves events behind; else 0.
         final long millis;
         boolean isDone;
 
@@ -116,7 +116,10 @@ final class TableDuties {
         if (backpressure.room(mark) != Room.READY) return;
         long offset = partition.append(mark, COMMITTED);
         var search = new KeySearch(partition, COMMITTED, table, entry.phase() == Phase.ERASING);
-        long millis = entry.phase() == Phase.MOVING && map.keepsTimes() ? HybridTime.eraMillis(mark.time()) : 0;
+        boolean hasTime = entry.isRelocating()
+                ? !entry.table().changes().isOff()
+                : entry.phase() == Phase.MOVING && map.keepsTimes();
+        long millis = hasTime ? HybridTime.eraMillis(mark.time()) : 0;
         duties.put(entry.version(), new Duty(entry, search, offset, millis));
     }
 

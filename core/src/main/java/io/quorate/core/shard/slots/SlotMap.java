@@ -3,6 +3,7 @@ package io.quorate.core.shard.slots;
 import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Refusal;
+import io.quorate.core.control.Change;
 import io.quorate.core.control.Placement;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.identity.FeatureLevel;
@@ -182,6 +183,14 @@ public interface SlotMap {
     default boolean hasEnded(int partition) {
         return false;
     }
+
+    /// The change feeds. The same object while they do not change.
+    default FeedMap feeds() {
+        return FeedMap.NONE;
+    }
+
+    /// Asks the cluster to give up a table's events in a former placement.
+    default void release(Change.FeedReleased events) {}
 
     /// The name of a node.
     default String nameOf(NodeId node) {

@@ -74,6 +74,7 @@ public final class TableMap implements SlotMap {
 
     private long spansIndex;
     private boolean hasSalt;
+    private FeedMap feeds = FeedMap.NONE;
     /// Placements of the tables without leaders, by table.
     private SortedMap<String, Integer> leaderless = new TreeMap<>();
     /// All partitions, ordered by their slots.
@@ -444,6 +445,17 @@ public final class TableMap implements SlotMap {
     }
 
     @Override
+    public FeedMap feeds() {
+        refresh();
+        return feeds;
+    }
+
+    @Override
+    public void release(Change.FeedReleased events) {
+        proposer.accept(events);
+    }
+
+    @Override
     public long tablesIndex() {
         refresh();
         return tablesIndex;
@@ -515,6 +527,7 @@ public final class TableMap implements SlotMap {
         leaderless = new TreeMap<>();
         now.leaderless().byId().forEach((id, placement) -> leaderless.put(placement.table(), id));
         areas = areas(now.partitioning());
+        feeds = FeedMap.of(now);
     }
 
     private boolean hasOtherSpans(Metadata now) {

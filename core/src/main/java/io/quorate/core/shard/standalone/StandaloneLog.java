@@ -20,9 +20,11 @@ import io.quorate.core.shard.session.Receipts;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.Demand;
 import io.quorate.core.table.ReadLevel;
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A single node's commit log as the log of its one partition: offsets are sequence numbers.
@@ -44,6 +46,11 @@ final class StandaloneLog implements AcknowledgingLog {
     private final Rules rules;
     private final WriteSamples samples;
     private boolean isTurnEndScheduled;
+
+    private record Awaited(long lsn, Consumer<@Nullable Acknowledged> then) {}
+
+    /// The work of the shard's own that waits for a sync, in the order of its records.
+    private final ArrayDeque<Awaited> awaited = new ArrayDeque<>();
 
     /// @param samples measures writes
     StandaloneLog(PartitionContext parts, ReplyGate gate, WriteSamples samples) {
@@ -113,9 +120,24 @@ final class StandaloneLog implements AcknowledgingLog {
         replies.answer(held, target.demand().isSynced());
     }
 
+    /// Waits for the sync of a record that was appended with that demand.
+    @Override
+    public void acknowledge(Demand demand, long seen, long done, Consumer<@Nullable Acknowledged> then) {
+        awaited.add(new Awaited(Math.max(seen, done), then));
+        env.schedule(0, this::releaseAwaited);
+    }
+
+    private void releaseAwaited() {
+        while (!awaited.isEmpty() && awaited.getFirst().lsn() <= log.syncedLsn()) {
+            Awaited first = awaited.remove();
+            first.then().accept(new Acknowledged(new Position(EPOCH, first.lsn()), ALONE));
+        }
+    }
+
     /// Answers the requests whose records have become durable.
     void progressed() {
         replies.progressed(log.syncedLsn(), log.writtenLsn());
+        if (!awaited.isEmpty()) env.schedule(0, this::releaseAwaited);
     }
 
     @Override

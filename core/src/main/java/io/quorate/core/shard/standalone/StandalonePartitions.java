@@ -15,6 +15,7 @@ import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.TargetResolver;
+import io.quorate.core.shard.slots.FeedMap;
 import io.quorate.core.shard.slots.TableSite;
 import io.quorate.core.shard.watermark.Watermarks;
 import io.quorate.core.table.Table;
@@ -34,6 +35,11 @@ final class StandalonePartitions implements Partitions, TargetResolver {
         this.tables = tables;
 
         all = List.of(partition);
+    }
+
+    @Override
+    public FeedMap feeds() {
+        return tables.feeds(origin);
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.quorate.core.shard.partition.Partition;
 import io.quorate.core.shard.partition.PartitionContext;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.slots.ByPrefix;
+import io.quorate.core.shard.slots.FeedMap;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.RowForm;
@@ -26,6 +27,7 @@ import io.quorate.core.table.Demand;
 import io.quorate.core.table.Distribution;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.Durability;
+import io.quorate.core.table.Feeds;
 import io.quorate.core.table.LeaderProof;
 import io.quorate.core.table.Measured;
 import io.quorate.core.table.PlacementClass;
@@ -49,6 +51,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The tables of a single node. Their definitions are a row beside the data, and move with the data.
@@ -86,6 +89,7 @@ public final class StandaloneTables implements TableCatalog {
     }
 
     private final WriteSamples samples = new WriteSamples();
+    private final StandaloneFeeds feeds = new StandaloneFeeds();
     /// The division of `default` that the node asks for when it forms a cluster. Here one partition has all keys.
     private final Division division;
 
@@ -182,6 +186,7 @@ public final class StandaloneTables implements TableCatalog {
 
     private static Table withOwnOptions(Table table, Table other) {
         List<String> words = new ArrayList<>(other.capacity().words());
+        words.addAll(other.changes().words());
         words.addAll(List.of(
                 "once=" + other.once().word(),
                 "commit-wait=" + other.commitWait().word()));
@@ -214,6 +219,7 @@ public final class StandaloneTables implements TableCatalog {
         Optional<byte[]> row;
         try {
             row = transaction.row(ROW);
+            if (row.isPresent()) feeds.load(transaction.row(StandaloneFeeds.ROW));
             if (row.isPresent()) order().load(transaction);
         } catch (NotResidentException missing) {
             partition().fetches().fetch(reader, missing, error -> {
@@ -240,6 +246,7 @@ public final class StandaloneTables implements TableCatalog {
         byPrefix = new ByPrefix<>();
         tables.forEach(byPrefix::put);
         order().follow(tables.values());
+        feeds.follow(Stream.concat(Stream.of(own), tables.values().stream()).toList());
         hasSalt = tables.values().stream().anyMatch(table -> table.spread().isSalted());
         changed();
     }
@@ -273,6 +280,10 @@ public final class StandaloneTables implements TableCatalog {
     /// A number that changes whenever the answer for some key may have changed.
     long version() {
         return version;
+    }
+
+    FeedMap feeds(long origin) {
+        return feeds.map(origin);
     }
 
     /// True if `default` is the only table, and no definition is in progress.
@@ -433,11 +444,13 @@ public final class StandaloneTables implements TableCatalog {
             case Definition.Altered(Table table) -> table.levelNeeded();
             case Definition.Dropped _ -> FeatureLevel.FIRST;
         };
-        RowForm form = level >= FeatureLevel.CAPACITY
-                ? RowForm.CAPACITY
-                : level < FeatureLevel.TRANSACTIONS
-                        ? RowForm.KEPT
-                        : level < FeatureLevel.MOVES ? RowForm.COMMIT_WAIT : RowForm.SPREAD;
+        RowForm form = level >= FeatureLevel.FEEDS
+                ? RowForm.FEEDS
+                : level >= FeatureLevel.CAPACITY
+                        ? RowForm.CAPACITY
+                        : level < FeatureLevel.TRANSACTIONS
+                                ? RowForm.KEPT
+                                : level < FeatureLevel.MOVES ? RowForm.COMMIT_WAIT : RowForm.SPREAD;
         if (level < FeatureLevel.KEPT_ROWS || marksFormat.test(form)) return Optional.empty();
         return Optional.of("the file FORMAT cannot be written: the node's log says more");
     }
@@ -445,7 +458,7 @@ public final class StandaloneTables implements TableCatalog {
     private Optional<String> refusalOfDefault(Table table) {
         if (table.quorum().isEmpty() && table.equals(withOwnOptions(own, table))) return Optional.empty();
         return Optional.of("the durability of table default is that of the node: see its configuration (a single node"
-                + " can alter only the options once, commit-wait, max-bytes and evict of this table)");
+                + " can alter only the options once, commit-wait, max-bytes, evict and changes of this table)");
     }
 
     private Optional<String> refusal(Definition definition) {
@@ -491,12 +504,13 @@ public final class StandaloneTables implements TableCatalog {
         List<String> meant = TableOptions.of(table(table.name(), table.durability(), table.placement()));
         List<String> asked = new ArrayList<>(TableOptions.of(table));
         asked.removeAll(meant);
-        asked.removeIf(option -> option.matches("(once|split-bytes|salt|max-bytes|evict)=.*|read=causal"));
+        asked.removeIf(option ->
+                option.matches("(once|split-bytes|salt|max-bytes|evict|changes|changes-bytes)=.*|read=causal"));
         if (table.capacity().isBounded()) asked.removeAll(List.of("ack=leader", "read=eventual")); // AS cache
         if (!now.equals(table)) asked.removeAll(TableOptions.of(now));
         if (asked.isEmpty()) return Optional.empty();
         return Optional.of("a single node has one copy, which is always up to date: of a table's options it has a use"
-                + " for durability, once, max-bytes, evict and partition=range, and keeps n, zones, buckets, split-bytes, salt and read=causal (leave out "
+                + " for durability, once, max-bytes, evict, changes and partition=range, and keeps n, zones, buckets, split-bytes, salt and read=causal (leave out "
                 + String.join(" ", asked)
                 + ", or run a cluster)");
     }
@@ -535,6 +549,7 @@ public final class StandaloneTables implements TableCatalog {
                     altered != null && ofCluster.quorum().isEmpty() ? withOwnOptions(ofCluster, altered) : ofCluster);
         }
         transaction.putRow(ROW, encode(kept));
+        Feeds written = feeds.after(now.definition, parts().env()::random, transaction);
         WriteSet writeSet = transaction.writeSet();
         if (backpressure.room(writeSet) != Room.READY) return;
         Optional<String> unmarked = markFormat(now.definition);
@@ -545,6 +560,7 @@ public final class StandaloneTables implements TableCatalog {
         now.offset = partition().append(writeSet, target(true).demand());
         ofCluster = kept.get(TableName.DEFAULT);
         if (altered != null) own = altered;
+        feeds.become(written);
         take(changed);
     }
 

@@ -31,6 +31,7 @@ import io.quorate.sim.cluster.fault.Ailments;
 import io.quorate.sim.cluster.fault.ClockFaults;
 import io.quorate.sim.cluster.fault.MembershipChanges;
 import io.quorate.sim.cluster.fault.StoreFaults;
+import io.quorate.sim.cluster.feed.FeedWorkload;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.lock.LockClients;
@@ -76,7 +77,7 @@ import java.util.stream.Stream;
 /// - 4: floods, and shards that are late or stuck
 ///
 /// By the remainder by eleven, keys are gathered by hand (8), also automatically (0), and in tables that begin whole
-/// (10).
+/// (10). Above 1,000, odd seeds and those with every workload have a change feed.
 public final class AllSimulation {
     static final String EVERYTHING = "all workloads run at once";
 
@@ -250,6 +251,7 @@ public final class AllSimulation {
         boolean hasAilments = chance.oneIn(3) && !keepsNodes || hasRepairs;
         Ailments ailments = hasAilments ? new Ailments(run, cluster, losesFolders, hasRepairs) : null;
         if (ailments != null) cluster.with(ailments);
+        boolean hasFeed = Math.abs(seed) > 1_000 && (seed % 2 != 0 || hasEverything);
         boolean hasMoves = draw.getAsBoolean() || gainsShards || policy.isPresent();
         if (gainsShards) cluster.with(new MoreShards(run));
         if (hasMoves) cluster.with(new Reshaping(run));
@@ -279,6 +281,7 @@ public final class AllSimulation {
         if (draw.getAsBoolean()) cluster.with(new MoveWorkload(run));
         if (draw.getAsBoolean()) cluster.with(new ScriptWorkload(run));
         if (draw.getAsBoolean()) cluster.with(new PublishWorkload(run));
+        if (hasFeed) cluster.with(new FeedWorkload(run));
         if (hasWatermarks) cluster.with(new WatermarkClients(run));
         if (hasTables) cluster.with(new TableWorkload(run));
 

@@ -51,6 +51,7 @@ public final class Reshaping implements ClusterWorkload {
             "hashed",
             "single",
             "sorted",
+            "fed",
             SaltWorkload.TABLE);
 
     private static final List<String> DIVISIONS =

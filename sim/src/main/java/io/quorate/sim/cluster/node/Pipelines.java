@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,9 +42,16 @@ public final class Pipelines {
     private final ClusterRun<NodeProcess> run;
     private final Chance chance;
     private final Set<Pipeline> open = new LinkedHashSet<>();
+    private final Predicate<String> isOwn;
     private long count;
 
     public Pipelines(ClusterRun<NodeProcess> run) {
+        this(run, _ -> false);
+    }
+
+    /// @param isOwn true for further errors that the workload expects
+    public Pipelines(ClusterRun<NodeProcess> run, Predicate<String> isOwn) {
+        this.isOwn = isOwn;
         this.run = run;
         chance = run.chance().split();
         run.onEnd(process -> List.copyOf(open).stream()
@@ -95,17 +103,26 @@ public final class Pipelines {
 
     /// Sends requests in the calm, and returns their replies.
     public List<Reply> ask(String... lines) {
+        return askIn(0, lines);
+    }
+
+    private List<Reply> askIn(int database, String... lines) {
         List<Reply> replies = new ArrayList<>();
-        send(List.of(lines), replies::addAll);
+        sendIn(database, List.of(lines), replies::addAll);
         boolean _ = run.await(() -> !replies.isEmpty(), 2 * TIMEOUT_NANOS);
         return replies.isEmpty() ? Collections.nCopies(lines.length, SILENCE) : replies;
     }
 
     /// Repeats requests in the calm until the last reply is no error, and returns that.
     public Reply insist(String... lines) {
+        return insistIn(0, lines);
+    }
+
+    /// As [#insist], in a database.
+    public Reply insistIn(int database, String... lines) {
         long until = run.nowNanos() + ClusterWorkload.PATIENCE_NANOS;
         while (true) {
-            Reply last = ask(lines).getLast();
+            Reply last = askIn(database, lines).getLast();
             if (!(last instanceof Reply.Error) || !run.isClean()) return last;
             if (run.nowNanos() > until)
                 run.violate(List.of(lines) + " is answered with " + Replies.toString(last) + " in the calm");
@@ -172,7 +189,8 @@ public final class Pipelines {
 
         /// Errors that depend on the data, or on tables that change, or are new to a node.
         private boolean isExpected(String error) {
-            return error.equals(Errors.NO_SUCH_KEY)
+            return isOwn.test(error)
+                    || error.equals(Errors.NO_SUCH_KEY)
                     || error.contains("plan again")
                     || error.startsWith("ERR there is no table");
         }

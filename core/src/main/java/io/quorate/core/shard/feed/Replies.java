@@ -1,0 +1,129 @@
+package io.quorate.core.shard.feed;
+
+import io.quorate.core.collection.Contents;
+import io.quorate.core.collection.StreamEntry;
+import io.quorate.core.command.Reply;
+import io.quorate.core.command.TypeName;
+import io.quorate.core.partition.KeyScope;
+import io.quorate.core.partition.KeySpan;
+import io.quorate.core.shard.slots.FeedMap.Site;
+import io.quorate.core.store.Head;
+import io.quorate.core.time.HybridTime;
+import io.quorate.core.wire.ByteSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/// The reply of `CHANGES`: the next cursor, the stamp up to which the reader has everything, and the events.
+final class Replies {
+    private static final Reply STAMP = Reply.bulk("stamp");
+    private static final Reply KIND = Reply.bulk("kind");
+    private static final Reply DATABASE = Reply.bulk("database");
+    private static final Reply KEY = Reply.bulk("key");
+    private static final Reply TYPE = Reply.bulk("type");
+    private static final Reply DEADLINE = Reply.bulk("deadline");
+    private static final Reply VALUE = Reply.bulk("value");
+    private static final Reply REMOVED = Reply.bulk("removed");
+    private static final List<Reply> KINDS = Stream.of(Event.Kind.values())
+            .map(kind -> Reply.bulk(kind.name().toLowerCase(Locale.ROOT)))
+            .toList();
+
+    private Replies() {}
+
+    static Reply of(Site site, Selection selection, Batch batch) {
+        List<Reply> events = new ArrayList<>(batch.events().size());
+        for (Event event : batch.events()) events.add(of(event, selection));
+        return Reply.array(List.of(
+                Reply.bulk(Cursor.of(site, batch.next()).text()),
+                stamp(Math.max(0, batch.next().stamp() - 1)),
+                Reply.array(events)));
+    }
+
+    /// With era milliseconds, so that stamps also grow when the time is rewound.
+    private static Reply stamp(long time) {
+        return Reply.bulk(HybridTime.eraMillis(time) + "-" + HybridTime.counter(time));
+    }
+
+    private static Reply of(Event event, Selection selection) {
+        Event.Kind kind = Event.kindOf(event.value());
+        ByteSource source = Event.atKey(event.value());
+        Reply key = bulk(event.value(), source);
+        int database = source.getByte();
+        List<Reply> fields = new ArrayList<>(16);
+        Collections.addAll(fields, STAMP, stamp(event.place().stamp()), KIND, KINDS.get(kind.code - 1));
+        Collections.addAll(fields, DATABASE, database == Event.ALL_DATABASES ? Reply.NULL : Reply.integer(database));
+        if (kind == Event.Kind.FLUSH) {
+            Collections.addAll(fields, KEY, Reply.NULL, TYPE, Reply.NULL, DEADLINE, Reply.NULL);
+            addScope(selection.narrowed(KeyScope.decode(source)).orElseThrow(), fields);
+            return new Reply.Pairs(fields);
+        }
+        int type = source.getByte();
+        long deadline = source.getVarint();
+        Collections.addAll(fields, KEY, key, TYPE, Reply.bulk(TypeName.of(type)));
+        Collections.addAll(fields, DEADLINE, deadline == 0 ? Reply.NULL : Reply.integer(deadline));
+        if (kind != Event.Kind.PUT && kind != Event.Kind.PATCH) return new Reply.Pairs(fields);
+        Collections.addAll(fields, VALUE, value(type, event.value(), source));
+        if (kind == Event.Kind.PUT) return new Reply.Pairs(fields);
+
+        List<Reply> removed = new ArrayList<>();
+        for (int left = source.getCount(1); left > 0; left--)
+            removed.add(
+                    type == Head.STREAM
+                            ? Reply.bulk(Contents.idOf(source.getSized()).toString())
+                            : bulk(event.value(), source));
+        Collections.addAll(fields, REMOVED, Reply.array(removed));
+        if (type == Head.STREAM)
+            Collections.addAll(
+                    fields, Reply.bulk("first-id"), source.remaining() == 0 ? Reply.NULL : bulk(event.value(), source));
+        return new Reply.Pairs(fields);
+    }
+
+    /// The next sized bytes of an event, without a copy.
+    private static Reply bulk(byte[] event, ByteSource source) {
+        int length = source.getCount(1);
+        source.skip(length);
+        return new Reply.Bulk(event, source.position() - length, length);
+    }
+
+    private static Reply value(int type, byte[] event, ByteSource source) {
+        int count = source.getCount(1);
+        if (type == Head.STRING) return bulk(event, source);
+        List<Reply> parts = new ArrayList<>(count);
+        for (int i = 0; i < count; i += type == Head.STREAM ? 2 : 1) {
+            if (type == Head.STREAM) parts.add(entry(Contents.entryOf(source.getSized(), source.getSized())));
+            else if (type == Head.SORTED_SET && i % 2 == 1) parts.add(score(source.getSized()));
+            else parts.add(bulk(event, source));
+        }
+        return type == Head.HASH || type == Head.SORTED_SET ? new Reply.Pairs(parts) : Reply.array(parts);
+    }
+
+    private static Reply score(byte[] bits) {
+        return new Reply.Real(Double.longBitsToDouble(new ByteSource(bits).getLong()));
+    }
+
+    private static Reply entry(StreamEntry entry) {
+        return Reply.array(List.of(Reply.bulk(entry.id().toString()), Reply.bulks(entry.fields())));
+    }
+
+    private static void addScope(KeyScope scope, List<Reply> fields) {
+        KeySpan span = scope.span();
+        Collections.addAll(
+                fields,
+                Reply.bulk("slots"),
+                Reply.array(List.of(Reply.integer(span.firstSlot()), Reply.integer(span.endSlot() - 1))),
+                Reply.bulk("from"),
+                bound(span.from()),
+                Reply.bulk("to"),
+                bound(span.to()),
+                Reply.bulk("only"),
+                Reply.bulks(scope.only().stream().map(KeySpan::bytes).toList()),
+                Reply.bulk("except"),
+                Reply.bulks(scope.except().stream().map(KeySpan::bytes).toList()));
+    }
+
+    private static Reply bound(String key) {
+        return key.isEmpty() ? Reply.NULL : Reply.bulk(KeySpan.bytes(key));
+    }
+}

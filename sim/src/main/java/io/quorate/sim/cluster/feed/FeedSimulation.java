@@ -1,0 +1,86 @@
+package io.quorate.sim.cluster.feed;
+
+import io.quorate.core.log.LeaseTerms;
+import io.quorate.core.route.RouteConfig;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.harness.Draws;
+import io.quorate.sim.cluster.moves.Reshaping;
+import io.quorate.sim.cluster.node.Convergence;
+import io.quorate.sim.cluster.node.NodeCluster;
+import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.transactions.CommitFaults;
+import io.quorate.sim.run.Chance;
+import io.quorate.sim.run.SeedResult;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Runs seeds of a cluster with a change feed, whose table splits and moves under faults.
+public final class FeedSimulation {
+    /// Rare events that must each happen somewhere in a thousand seeds.
+    public static final List<String> RARE_EVENTS = Stream.concat(
+                    Stream.of(FeedWorkload.SCANNED, Reshaping.SPLIT, Reshaping.RELOCATED),
+                    Stream.of("put", "patch", "changed", "del", "expired", "flush")
+                            .map(kind -> FeedWorkload.EVENT + kind))
+            .toList();
+
+    /// The rules that this simulation tests.
+    public static final List<Rule> RULES = Rule.of(Rule.Part.FEED);
+
+    /// The rules that need a rare order of events, each with the test that fails without it.
+    public static final Map<Rule, String> UNIT_TESTED = Collections.unmodifiableMap(unitTested());
+
+    private static final long STORM_NANOS_MIN = 30_000_000_000L;
+
+    /// Time in which a cluster forms, and creates a table.
+    private static final long HEAD_START_NANOS = 4_000_000_000L;
+
+    /// Far enough to reorder stamps. Some clocks are then further apart than `max-clock-skew`.
+    private static final long WALL_OFF_NANOS_MAX = 300_000_000;
+
+    private FeedSimulation() {}
+
+    private static Map<Rule, String> unitTested() {
+        Map<Rule, String> tests = new EnumMap<>(Rule.class);
+        for (Rule rule : List.of(Rule.EVENTS_OUTLIVE_FLUSH, Rule.FAR_STAMP_IS_REFUSED, Rule.GAP_IS_REPORTED))
+            tests.put(rule, "FeedStoryTest.aStoryFailsWithoutItsRule");
+        return tests;
+    }
+
+    /// Runs one seed with every rule in force. The same seed gives the same result.
+    public static SeedResult run(long seed) {
+        return run(seed, Rules.ALL);
+    }
+
+    /// Runs one seed with one rule switched off.
+    public static SeedResult runWithout(Rule rule, long seed) {
+        return run(seed, Rules.without(rule));
+    }
+
+    private static SeedResult run(long seed, Rules rules) {
+        return new ClusterRun<NodeProcess>(
+                        seed, run -> cluster(run, run.faults().in(rules)))
+                .run(STORM_NANOS_MIN, 0);
+    }
+
+    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
+        Chance chance = run.chance().split();
+        var clocks = new NodeCluster.Clocks(WALL_OFF_NANOS_MAX, true, LeaseTerms.NONE);
+        var cluster = new NodeCluster(
+                        run,
+                        rules,
+                        Draws.founding(chance, Draws.nodeCount(chance), 4),
+                        clocks,
+                        RouteConfig.DEFAULT,
+                        its -> Draws.node(its, clocks.leases()))
+                .with(new Reshaping(run))
+                .with(new Convergence(run))
+                .with(new FeedWorkload(run));
+        if (chance.oneIn(2)) cluster.with(new CommitFaults(run));
+        return cluster.with(() -> run.runUntil(HEAD_START_NANOS));
+    }
+}

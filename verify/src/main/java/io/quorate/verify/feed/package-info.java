@@ -1,0 +1,7 @@
+/// Checks a change feed: a mirror that follows it must equal the table.
+///
+/// Begin at [FeedCheck], which draws the writes and judges the replies of `CHANGES`. [Mirror] applies the events.
+@NullMarked
+package io.quorate.verify.feed;
+
+import org.jspecify.annotations.NullMarked;
