@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.cli.certs.CertsCommand;
+import io.quorate.cli.changes.ChangesCommand;
 import io.quorate.cli.dev.DevCommand;
 import java.util.Arrays;
 import java.util.Locale;
@@ -14,6 +15,7 @@ enum Subcommand {
     CERTS,
     STATUS,
     TABLES,
+    CHANGES,
     CLOCKS,
     NODE,
     UPGRADE,
@@ -48,6 +50,7 @@ enum Subcommand {
             case CERTS -> new CertsCommand();
             case STATUS -> new StatusCommand();
             case TABLES -> new TablesCommand();
+            case CHANGES -> new ChangesCommand();
             case CLOCKS -> new ClocksCommand();
             case NODE -> new NodeCommand();
             case UPGRADE -> new UpgradeCommand();

@@ -205,6 +205,26 @@ public final class QuorateClient implements AutoCloseable {
         }
     }
 
+    // ---- Change feeds ----
+
+    /// The first page of a query, without a wait for new events.
+    ///
+    /// @throws QuorateException if the table has no feed, or the [cursor is lost][QuorateException#isCursorLost]
+    public ChangePage changePage(ChangeQuery query) {
+        return ChangePage.of(failover.read(query.request(0)));
+    }
+
+    /// Opens a reader of a table's changes. `NOW` and `OLDEST` are the places that they name during this call.
+    ///
+    /// @throws QuorateException if the table has no feed
+    public ChangeReader changes(ChangeQuery query) {
+        return new ChangeReader(
+                failover.another(),
+                query.from(
+                        query.start().map(start -> changePage(start).cursor()).orElse(query.from())),
+                connector.settings().timeout());
+    }
+
     // ---- Bulk reads and writes ----
 
     /// Divides a bulk read into splits that follow the store's partitions.

@@ -333,7 +333,7 @@ final class ShardHost implements Figures {
     }
 
     private void look() {
-        tableWatch.look(tables(), shard().caches());
+        tableWatch.look(tables(), shard().caches(), shard().feeds());
         if (!isFirst()) return;
         schedule.tick();
         console.tick();

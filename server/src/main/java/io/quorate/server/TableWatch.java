@@ -2,6 +2,7 @@ package io.quorate.server;
 
 import io.quorate.core.command.Refusal;
 import io.quorate.core.shard.cache.Caches;
+import io.quorate.core.shard.feed.ChangeFeeds;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.core.table.TableName;
@@ -18,7 +19,7 @@ final class TableWatch {
     private volatile SortedMap<String, TableUse> uses = Collections.emptySortedMap();
 
     /// On the shard's thread, while it serves.
-    void look(TableCatalog catalog, Caches caches) {
+    void look(TableCatalog catalog, Caches caches, ChangeFeeds feeds) {
         SortedMap<String, Table> tables = new TreeMap<>();
         try {
             for (TableCatalog.Listed each : catalog.tables())
@@ -37,7 +38,11 @@ final class TableWatch {
             now.put(
                     name,
                     new TableUse(
-                            bytes, caches.evictedCount(name), table.capacity().bytesMax(), caches.isFull(name)));
+                            bytes,
+                            caches.evictedCount(name),
+                            table.capacity().bytesMax(),
+                            caches.isFull(name),
+                            feeds.figuresOf(name)));
         });
         uses = now;
     }

@@ -67,7 +67,11 @@ final class QuorateTable implements SupportsRead, SupportsWrite {
 
     @Override
     public Set<TableCapability> capabilities() {
-        return EnumSet.of(TableCapability.BATCH_READ, TableCapability.BATCH_WRITE, TableCapability.TRUNCATE);
+        return EnumSet.of(
+                TableCapability.BATCH_READ,
+                TableCapability.BATCH_WRITE,
+                TableCapability.STREAMING_WRITE,
+                TableCapability.TRUNCATE);
     }
 
     @Override
@@ -83,8 +87,9 @@ final class QuorateTable implements SupportsRead, SupportsWrite {
 
     @Override
     public WriteBuilder newWriteBuilder(LogicalWriteInfo write) {
-        Options options = Options.ofWrite(with(write.options()));
-        return new Saving(options, withMetadata(write.schema()), new ReadsOf(options.keys()), false);
+        Map<String, String> given = with(write.options());
+        Options options = Options.ofWrite(given);
+        return new Saving(given, options, withMetadata(write.schema()), new ReadsOf(options.keys()), false);
     }
 
     /// The columns of a write with the metadata that the frame has for them. Spark leaves the metadata out.

@@ -62,12 +62,15 @@ public final class FeedNotes {
         return notes.values();
     }
 
-    void note(Key key, @Nullable Head former, Cause cause) {
+    /// @return true if the key has a feed, and had no note yet
+    boolean note(Key key, @Nullable Head former, Cause cause) {
         int feed = recorder.feedOf(key.bytes());
-        if (feed == 0) return;
+        if (feed == 0) return false;
+        int count = notes.size();
         notes.merge(
                 key.head(),
                 new Note(key, feed, former, cause),
                 (first, _) -> new Note(key, feed, first.former(), cause));
+        return notes.size() > count;
     }
 }

@@ -196,7 +196,8 @@ public final class Transaction extends RowTransaction {
 
     private void noteForFeed(Key key, @Nullable Head former, FeedNotes.Cause cause) {
         FeedNotes notes = feedNotes();
-        if (notes != null) notes.note(key, former, cause);
+        if (notes != null && notes.note(key, former, cause) && cause == FeedNotes.Cause.COMMAND)
+            writes().countEvent(key);
     }
 
     /// Within one partition, the writes include the events of change feeds.

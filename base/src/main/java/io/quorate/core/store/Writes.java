@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
 /// hash's fields. If both are the same, they share the row. A deleted or replaced head with a generation leaves a row
 /// that marks the elements of that generation for deletion.
 final class Writes {
-    /// Memory of a change beside the bytes of its key and value.
+    /// Memory of a change beside the bytes of its value, unless its key is long.
     private static final int CHANGE_BYTES = 160;
+
+    private static final int USUAL_KEY_BYTES = 256;
 
     private static final byte[] NO_BYTES = new byte[0];
 
@@ -177,10 +179,27 @@ final class Writes {
     private byte @Nullable [] change(Change.OfRow change) {
         Change.OfRow former = changes.put(change);
         if (replaced != null) replaced.add(former);
-        bytes += CHANGE_BYTES + change.newValue().length;
-        if (former != null) bytes -= CHANGE_BYTES + former.newValue().length;
-        if (bytes > bytesMax) throw TooLargeException.written(bytesMax);
+        add(bytesOf(change) - (former == null ? 0 : bytesOf(former)));
         return former == null ? null : former.newValue();
+    }
+
+    /// The key of a deletion is not counted, so that every key can expire.
+    private static long bytesOf(Change.OfRow change) {
+        return change instanceof Change.Put ? bytesOf(change.key()) + change.newValue().length : CHANGE_BYTES;
+    }
+
+    private static long bytesOf(RowKey key) {
+        return CHANGE_BYTES + Math.max(0, key.bytes().length - USUAL_KEY_BYTES);
+    }
+
+    /// Counts the event that a key will get in a change feed. Throws as [#put].
+    void countEvent(Key key) {
+        add(bytesOf(key.head()));
+    }
+
+    private void add(long more) {
+        bytes += more;
+        if (bytes > bytesMax) throw TooLargeException.written(bytesMax);
     }
 
     /// The writes, to be appended to the log.

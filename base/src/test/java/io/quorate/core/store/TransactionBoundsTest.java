@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.rule.Rules;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -161,5 +162,21 @@ class TransactionBoundsTest {
         public void flush(Consumer<Outcome> then) {
             throw new AssertionError("a flush");
         }
+    }
+
+    @Test
+    void longKeysCountAsWrittenBytes() {
+        var transaction = transaction();
+        byte[] name = new byte[30_000];
+        assertThatThrownBy(() -> {
+                    for (int i = 0; i <= RowMemory.COMMAND_BYTES_MAX / (name.length / 2); i++)
+                        transaction.putRow(
+                                Key.of(ByteBuffer.allocate(name.length)
+                                                .putInt(i)
+                                                .array())
+                                        .head(),
+                                new byte[1]);
+                })
+                .isInstanceOf(TooLargeException.class);
     }
 }

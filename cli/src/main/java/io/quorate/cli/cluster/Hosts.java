@@ -181,7 +181,11 @@ public final class Hosts implements AutoCloseable {
         for (String each : names) {
             if (!each.matches(NAME + "\\d{1,18}")) continue;
             long pid = Long.parseLong(each.substring(NAME.length()));
-            if (ProcessHandle.of(pid).isEmpty()) remove(each, network(pid));
+            try {
+                if (ProcessHandle.of(pid).isEmpty()) remove(each, network(pid));
+            } catch (IOException removedMeanwhile) {
+                // Another run that starts at this moment removes the same leftovers.
+            }
         }
     }
 

@@ -56,7 +56,7 @@ public final class MountedDisk implements AutoCloseable {
         Path image = parent.resolve("image");
         SystemCommand.run(List.of("truncate", "--size", megabytes + "M", image.toString()));
         SystemCommand.run(List.of("mkfs.ext4", "-q", "-F", image.toString()));
-        var disk = new MountedDisk(parent, List.of("mount", "-t", "ext4", "-o", "loop", image.toString()));
+        var disk = new MountedDisk(parent, List.of("mount", "-t", "ext4", "-o", "loop,discard", image.toString()));
         disk.mountFirst();
         return disk;
     }

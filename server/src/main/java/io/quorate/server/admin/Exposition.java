@@ -10,6 +10,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.log.Reception;
 import io.quorate.core.membership.ClockReading;
+import io.quorate.core.shard.feed.ChangeFeeds;
 import io.quorate.core.shard.partition.KeyspaceCounts;
 import io.quorate.core.time.LatencyBuckets;
 import io.quorate.server.cluster.ClusterFigures;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
 /// A node's metrics for Prometheus. Built while the shards stand still, from counters that exist anyway.
@@ -255,6 +257,23 @@ public final class Exposition {
         totals.tableUses()
                 .forEach((table, use) -> evicted.dataPoint(point(use.evictedCount(), Labels.of("table", table))));
         all.metricSnapshot(evicted.build());
+        feeds(
+                "quorate_table_changes_bytes",
+                "Events of the change feed in the partitions that this node leads.",
+                ChangeFeeds.Figures::bytes);
+        feeds(
+                "quorate_table_changes_delay_seconds",
+                "Greatest age of an event that this node has lately given to a reader, or the time for which its readers wait for a partition.",
+                feed -> (double) feed.delayMillis() / 1e3);
+    }
+
+    private void feeds(String name, String help, ToDoubleFunction<ChangeFeeds.Figures> figure) {
+        var gauge = GaugeSnapshot.builder().name(name).help(help);
+        totals.tableUses()
+                .forEach((table, use) -> use.feed()
+                        .ifPresent(feed -> gauge.dataPoint(
+                                TableMetrics.point(figure.applyAsDouble(feed), Labels.of("table", table)))));
+        all.metricSnapshot(gauge.build());
     }
 
     private void tables(String name, String help, ToLongFunction<TableUse> figure) {

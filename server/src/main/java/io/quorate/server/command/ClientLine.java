@@ -50,7 +50,7 @@ final class ClientLine {
         if (client.isMonitor()) flags.append('O');
         if (client.subscriber().isSubscribed()) flags.append('P');
         if (MultiState.isOpen(client.connection())) flags.append('x');
-        if (client.connection().lacksData()) flags.append('b');
+        if (client.connection().awaitsWrites()) flags.append('b');
         Tracker.Mode mode = client.nearCache().tracker().mode();
         if (mode != null) flags.append('t');
         if (client.nearCache().isRedirectionBroken()) flags.append('R');

@@ -1,5 +1,6 @@
 package io.quorate.server.console;
 
+import io.quorate.core.shard.feed.ChangeFeeds;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.server.command.Facts;
@@ -7,6 +8,7 @@ import io.quorate.server.command.Totals;
 import io.quorate.server.stats.Pauses;
 import io.quorate.server.stats.TableUse;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -49,10 +51,15 @@ record Details(
             LongStream.of(Math.max(0, use.bytes()), use.evictedCount(), use.bytesMax(), use.isFull() ? 1 : 0)
                     .forEach(sink::putVarint);
         });
+        tables.forEach((name, use) -> use.feed().ifPresent(feed -> {
+            sink.putText(name);
+            sink.putVarint(feed.bytes());
+            sink.putVarint(feed.delayMillis());
+        }));
     }
 
     static Details decode(ByteSource source) {
-        return new Details(
+        var read = new Details(
                 source.getVarint(),
                 source.getVarint(),
                 source.getVarint(),
@@ -60,7 +67,18 @@ record Details(
                 byName(
                         source,
                         () -> new TableUse(
-                                source.getVarint(), source.getVarint(), source.getVarint(), source.getVarint() == 1)));
+                                source.getVarint(),
+                                source.getVarint(),
+                                source.getVarint(),
+                                source.getVarint() == 1,
+                                Optional.empty())));
+        // The change feeds come last, where earlier releases overlook them.
+        while (source.remaining() > 0) {
+            String table = source.getText();
+            var feed = new ChangeFeeds.Figures(source.getVarint(), source.getVarint());
+            read.tables.computeIfPresent(table, (_, use) -> use.with(feed));
+        }
+        return read;
     }
 
     private static <T> Map<String, T> byName(ByteSource source, Supplier<T> next) {

@@ -116,7 +116,14 @@ record Overview(ConsoleApi.Parts parts, Survey survey) {
                         .put("bytes", use.bytes())
                         .put("max-bytes", use.bytesMax())
                         .put("evicted-keys", use.evictedCount())
-                        .put("full", use.isFull()));
+                        .put("full", use.isFull())
+                        .put(
+                                "changes",
+                                use.feed()
+                                        .map(feed -> new Json()
+                                                .put("bytes", feed.bytes())
+                                                .put("delay-ms", feed.delayMillis()))
+                                        .orElse(null)));
     }
 
     /// The lags that the leaders have reported lately.

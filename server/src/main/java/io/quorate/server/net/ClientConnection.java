@@ -620,10 +620,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         return isAnswered() && outlet.isIdle();
     }
 
-    /// True if the client has closed its sending side while it waits for data in keys. Most such clients are gone, and
-    /// what they take is lost.
+    /// True if the client has closed its sending side while it waits for data or changes. Most such clients are
+    /// gone, and what they take is lost.
     private boolean isAbandoned() {
-        return isInputOver && !intake.isStopped() && connection.lacksData();
+        return isInputOver && !intake.isStopped() && connection.awaitsWrites();
     }
 
     /// Seconds since the client closed its sending side, if it waits for replicas or data, which may take for ever;

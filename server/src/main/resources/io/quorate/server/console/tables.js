@@ -13,7 +13,8 @@ import { badge, card, figure, literal, missing, quiet, section, table } from './
  * @typedef {{writes: Times, reads: Times, 'lag-entries': number, 'lost-writes': number, 'not-heard': string[],
  *   leaderless: Leaderless | null}} Measured
  * @typedef {{'time-ms': number, 'waits-for': string[]}} Watermark
- * @typedef {{bytes: number, 'max-bytes': number, 'evicted-keys': number, full: boolean}} Use
+ * @typedef {{bytes: number, 'max-bytes': number, 'evicted-keys': number, full: boolean,
+ *   changes: {bytes: number, 'delay-ms': number} | null}} Use
  * @typedef {{explanation: string[], use: Use | null, measured: Section<Measured>, watermark: Section<Watermark>}} Answer
  * @typedef {{writes: {key: string, value: string | null, 'time-ms': number}[]}} Losses
  * @typedef {{figures: Feed<Answer>, losses: Feed<{losses: Section<Losses>}> | null}} Feeds
@@ -77,6 +78,7 @@ function figures(of, measured, answer) {
       watermark(answer.watermark),
       use && figure('Size', bytes(use.bytes), [use.full && badge('warning', 'full'), use['max-bytes'] ? ` of ${bytes(use['max-bytes'])}` : 'estimated']),
       use && figure('Evicted keys', count(use['evicted-keys']), 'since the nodes started'),
+      use?.changes && figure('Change feed', bytes(use.changes.bytes), `delay of recent reads: ${millis(use.changes['delay-ms'])}`),
       figure('Lost writes', losses(measured['lost-writes']), 'cut off by failovers'),
       figure('Discarded writes', losses(leaderless?.['discarded-writes'] ?? 0), 'by last write wins')),
     measured['not-heard'].length > 0 && h('p.stale', {}, badge('warning', 'Partial'), ` without the figures of ${names(measured['not-heard'])}.`),

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.spark.sql.internal.SQLConf;
 import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructType;
@@ -40,7 +41,8 @@ public record Options(
         boolean ignoresCase,
         boolean isSnapshot)
         implements Serializable {
-    private static final List<String> NAMES = List.of(
+    /// The options that name the cluster and the keys.
+    public static final List<String> OF_STORE = List.of(
             "address",
             "user",
             "password",
@@ -50,19 +52,27 @@ public record Options(
             "tls-cert-file",
             "tls-key-file",
             "table",
-            "keys",
-            "key-column",
-            "row",
-            "batch",
-            "complete-up-to",
-            "complete-timeout",
-            "event-time",
-            "sample-rows",
-            "text-columns",
-            "number-columns",
-            "ttl",
-            "ttl-column",
-            "snapshot");
+            "keys");
+
+    /// The options of a streaming query that Spark applies itself, and passes on.
+    public static final List<String> OF_SPARK = List.of("checkpointlocation", "queryname");
+
+    private static final List<String> NAMES = Stream.concat(
+                    OF_STORE.stream(),
+                    Stream.of(
+                            "key-column",
+                            "row",
+                            "batch",
+                            "complete-up-to",
+                            "complete-timeout",
+                            "event-time",
+                            "sample-rows",
+                            "text-columns",
+                            "number-columns",
+                            "ttl",
+                            "ttl-column",
+                            "snapshot"))
+            .toList();
     private static final List<String> OF_READS =
             List.of("complete-up-to", "complete-timeout", "sample-rows", "text-columns", "number-columns", "snapshot");
     /// A long has room for so many days in nanoseconds.
@@ -79,7 +89,9 @@ public record Options(
                 !given.containsKey("option.address"),
                 "CREATE TABLE is not supported: use CREATE TEMPORARY VIEW ... USING quorate");
         given.forEach((name, value) -> {
-            check(NAMES.contains(name), "unknown option '" + name + "' (known: " + String.join(", ", NAMES) + ")");
+            check(
+                    NAMES.contains(name) || OF_SPARK.contains(name),
+                    "unknown option '" + name + "' (known: " + String.join(", ", NAMES) + ")");
             check(value != null && !value.isEmpty(), "option '" + name + "' is empty");
         });
         String completeUpTo = given.get("complete-up-to");
@@ -128,10 +140,16 @@ public record Options(
     public static Options ofRead(Map<String, String> given) {
         Options options = of(given);
         check(options.ttl == null, "option 'ttl' is for writes only");
+        checkIsForBatch(given);
         check(
                 !Names.ID.equals(options.eventTime) || options.row == null || options.row == RowKind.STREAM,
                 "event-time=" + Names.ID + " is the id of a stream entry, and contradicts row=" + options.row);
         return options;
+    }
+
+    /// @throws IllegalArgumentException if an option is one of streaming queries
+    public static void checkIsForBatch(Map<String, String> given) {
+        for (String name : OF_SPARK) check(!given.containsKey(name), "option '" + name + "' is for writeStream only");
     }
 
     /// As [#of], for a read with a given schema.

@@ -2,7 +2,7 @@
 ///
 /// Begin at [Options]. [Keys] finds the tables of the keys; [Lease] shares clients between tasks.
 ///
-/// May use `value` and `client`. Used by `spark`, `read` and `write`.
+/// May use `value` and `client`. Used by `spark`, `read`, `write` and `feed`.
 @NullMarked
 package io.quorate.spark.store;
 

@@ -6,6 +6,9 @@ import io.quorate.spark.store.Options;
 import io.quorate.spark.write.Staging.Staged;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.apache.spark.sql.catalyst.InternalRow;
 import org.apache.spark.sql.connector.distributions.Distribution;
 import org.apache.spark.sql.connector.distributions.Distributions;
 import org.apache.spark.sql.connector.expressions.Expression;
@@ -13,6 +16,7 @@ import org.apache.spark.sql.connector.expressions.Expressions;
 import org.apache.spark.sql.connector.expressions.SortDirection;
 import org.apache.spark.sql.connector.expressions.SortOrder;
 import org.apache.spark.sql.connector.write.BatchWrite;
+import org.apache.spark.sql.connector.write.DataWriter;
 import org.apache.spark.sql.connector.write.DataWriterFactory;
 import org.apache.spark.sql.connector.write.PhysicalWriteInfo;
 import org.apache.spark.sql.connector.write.RequiresDistributionAndOrdering;
@@ -20,11 +24,15 @@ import org.apache.spark.sql.connector.write.SupportsTruncate;
 import org.apache.spark.sql.connector.write.Write;
 import org.apache.spark.sql.connector.write.WriteBuilder;
 import org.apache.spark.sql.connector.write.WriterCommitMessage;
+import org.apache.spark.sql.connector.write.streaming.StreamingDataWriterFactory;
+import org.apache.spark.sql.connector.write.streaming.StreamingWrite;
+import org.apache.spark.sql.internal.connector.SupportsStreamingUpdateAsAppend;
 import org.apache.spark.sql.types.StructType;
 
-/// One `save()`, on the driver. Spark brings the rows of a key to one task, and sorts them: so duplicates show, and the
-/// entries of a stream are in order.
-public final class Saving implements SupportsTruncate, RequiresDistributionAndOrdering {
+/// One `save()`, or one batch of a `writeStream`, on the driver. Spark brings the rows of a key to one task, and sorts
+/// them: so duplicates show, and the entries of a stream are in order.
+public final class Saving
+        implements SupportsTruncate, SupportsStreamingUpdateAsAppend, RequiresDistributionAndOrdering {
     /// The reads of the application, as far as a write depends on them.
     public interface Reads {
         /// Whether the job may compute its rows from the keys that it writes.
@@ -38,13 +46,15 @@ public final class Saving implements SupportsTruncate, RequiresDistributionAndOr
     }
 
     private final Reads reads;
+    private final Map<String, String> given;
     private final Options options;
     private final StructType schema;
     private final boolean overwrites;
     private final SortOrder[] order;
 
     /// @throws IllegalArgumentException if the schema lacks a column that the options name
-    public Saving(Options options, StructType schema, Reads reads, boolean overwrites) {
+    public Saving(Map<String, String> given, Options options, StructType schema, Reads reads, boolean overwrites) {
+        this.given = given;
         this.reads = reads;
         this.options = options;
         this.schema = schema;
@@ -58,7 +68,7 @@ public final class Saving implements SupportsTruncate, RequiresDistributionAndOr
 
     @Override
     public WriteBuilder truncate() {
-        return new Saving(options, schema, reads, true);
+        return new Saving(given, options, schema, reads, true);
     }
 
     @Override
@@ -83,18 +93,57 @@ public final class Saving implements SupportsTruncate, RequiresDistributionAndOr
 
     @Override
     public BatchWrite toBatch() {
+        Options.checkIsForBatch(given);
+        return job(reads.readsTargetWithSchema(), reads::mayReadTarget);
+    }
+
+    /// A batch is written as a `save()` is, so its repetition writes the same rows again.
+    @Override
+    public StreamingWrite toStreaming() {
+        return new Batches(job(false, () -> false));
+    }
+
+    private Job job(boolean isReadBySchema, BooleanSupplier mayReadTarget) {
         try (Lease lease = Lease.of(options)) {
             // An overwrite creates its table once it knows how many rows there are.
             if (!overwrites) Target.create(lease.client(), options, false);
-            boolean isReadBySchema = reads.readsTargetWithSchema();
             List<String> fields = options.ignoresCase() && (!overwrites || isReadBySchema)
                     ? FieldNames.of(lease.client(), options, List.of(schema.fieldNames()), isReadBySchema)
                     : List.of(schema.fieldNames());
             // Spark reads the input again after the loss of an executor, and must not find rows of this job there.
-            boolean stages = overwrites || reads.mayReadTarget();
+            boolean stages = overwrites || mayReadTarget.getAsBoolean();
             Target target = Target.of(lease.client(), options, overwrites);
             boolean holds = stages && !overwrites && !Staging.isAllowed(lease.client(), target);
             return new Job(new TaskWriter.Factory(target, schema, fields, stages, holds), overwrites, reads);
+        }
+    }
+
+    private record Batches(Job job) implements StreamingWrite {
+        private record Tasks(TaskWriter.Factory plan) implements StreamingDataWriterFactory {
+            @Override
+            public DataWriter<InternalRow> createWriter(int partition, long task, long batch) {
+                return plan.createWriter(partition, task);
+            }
+        }
+
+        @Override
+        public StreamingDataWriterFactory createStreamingWriterFactory(PhysicalWriteInfo tasks) {
+            return new Tasks(job.plan());
+        }
+
+        @Override
+        public boolean useCommitCoordinator() {
+            return job.useCommitCoordinator();
+        }
+
+        @Override
+        public void commit(long batch, WriterCommitMessage[] messages) {
+            job.commit(messages);
+        }
+
+        @Override
+        public void abort(long batch, WriterCommitMessage[] messages) {
+            job.abort(messages);
         }
     }
 

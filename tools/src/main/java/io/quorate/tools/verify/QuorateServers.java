@@ -10,12 +10,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A node or a cluster of Quorate. The keys lie in two tables of their own.
+/// A node or a cluster of Quorate. The keys lie in three tables of their own.
 final class QuorateServers implements Servers {
     private final String table;
     private final String leaderlessTable;
@@ -27,6 +28,8 @@ final class QuorateServers implements Servers {
     private final List<String> tables = new ArrayList<>();
 
     private boolean hasLeaderless;
+    private boolean hasFeed;
+    private boolean isUpgrading;
     private boolean isReplicated;
 
     QuorateServers(List<ClientPort> given, String name) {
@@ -76,8 +79,26 @@ final class QuorateServers implements Servers {
         } catch (IOException refused) {
             notes.add("Convergence is checked in the table with leaders: " + refused.getMessage());
         }
+        createFeed(first).ifPresent(why -> notes.add("The change feed is not checked: " + why));
         notes.add("Nodes: " + nodes.stream().map(ClientPort::toString).collect(Collectors.joining(", ")) + ".");
         return notes;
+    }
+
+    /// @return the reason why there is no table with a feed
+    private Optional<String> createFeed(ClientPort node) {
+        if (isUpgrading) return Optional.of("it would end the way back from an upgrade that is not finished.");
+        try {
+            create(node, table + "-feed", "changes=7d");
+            hasFeed = true;
+            return Optional.empty();
+        } catch (IOException refused) {
+            return Optional.of(String.valueOf(refused.getMessage()));
+        }
+    }
+
+    @Override
+    public Optional<String> feedTable() {
+        return hasFeed ? Optional.of(table + "-feed") : Optional.empty();
     }
 
     /// In another store the tables are missing, and the keys would stay in its table `default`.
@@ -113,6 +134,7 @@ final class QuorateServers implements Servers {
 
     /// An address that a member names may lead elsewhere from this machine, so it has to answer for the same cluster.
     private void addMembers(ClusterReport report) {
+        isUpgrading = report.alarms().toString().contains("an upgrade is not finished");
         isReplicated = report.members().stream()
                         .filter(member -> member.state().equals("member"))
                         .count()

@@ -5,6 +5,7 @@ import io.quorate.cli.status.ClientPort;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,11 @@ interface Servers {
 
     /// The beginning of the keys whose replicas are compared.
     String convergingPrefix();
+
+    /// An empty table with a change feed, if the servers can have one.
+    default Optional<String> feedTable() {
+        return Optional.empty();
+    }
 
     /// Each server that has copies of its own.
     List<ClientPort> replicas() throws IOException;

@@ -87,6 +87,7 @@ final class Verification {
                     new Transactions(servers.prefix()),
                     new Entries(servers.prefix()),
                     new Sets(servers))) services.put(each, new Service());
+            servers.feedTable().ifPresent(table -> services.put(new Changes(table), new Service()));
             say.accept(
                     "The clients work for " + length.toSeconds() + " s; Ctrl-C ends that early. Break what you like.");
             Instant began = Instant.now();

@@ -83,9 +83,7 @@ public final class BlockingRequests implements PartitionObserver {
 
     /// True if a connection waits for data in keys, or there may be some and its request runs again.
     public static boolean isBlocked(Connection connection) {
-        return connection.lacksData()
-                || connection.waitsFor() == WaitReason.CHANGES
-                || BlockingState.waitOf(connection.parked()) != null;
+        return connection.awaitsWrites() || BlockingState.waitOf(connection.parked()) != null;
     }
 
     /// True if a run of a request has lacked data.

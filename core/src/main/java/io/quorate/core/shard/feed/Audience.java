@@ -134,13 +134,14 @@ final class Audience {
     private Reading.Order orderOf(Reader reader) {
         Query query = reader.query;
         boolean isOldest = reader.place == null && query.start() == Query.Start.OLDEST;
-        Place from = reader.place != null ? reader.place : isOldest ? Place.START : Place.END;
+        Place from = Objects.requireNonNullElse(reader.place, Place.START);
+        int count = reader.place != null || isOldest ? query.countMax() : 0;
         // A reader that is to wait has to reach the tail; one with an end has to reach that.
         long wanted = query.until().isPresent()
                 ? query.end().lastStamp()
                 : tail != null && reader.blocks() ? tail.to().lastStamp() : 0;
         int age = reader.blocks() ? IDLE_AGE_MILLIS : POLLED_AGE_MILLIS;
-        return new Reading.Order(from, query.end(), isOldest, query.selection(), query.countMax(), wanted, age, false);
+        return new Reading.Order(from, query.end(), isOldest, query.selection(), count, wanted, age, false);
     }
 
     private final class OfReader implements Reading.Listener {
@@ -159,7 +160,8 @@ final class Audience {
 
         @Override
         public void found(Batch batch) {
-            if (!leave()) return;
+            Reading reading = reader.reading;
+            if (reading == null || !leave()) return;
             if (!batch.events().isEmpty()
                     || !reader.mayWait(nowNanos())
                     || !batch.next().isBefore(reader.query.end())) {
@@ -172,7 +174,7 @@ final class Audience {
                             - HybridTime.eraMillis(batch.next().stamp())
                     < POLLED_AGE_MILLIS;
             if (tail == null && isNear && reader.query.until().isEmpty()) {
-                tail = new Tail(batch.next());
+                tail = new Tail(batch.next().earlier(reading.reached()));
                 readNanos = nowNanos() - POLL_NANOS;
             }
             add(reader);
@@ -185,8 +187,9 @@ final class Audience {
 
         @Override
         public void stalled(String error) {
-            List<Reader> behind = List.copyOf(queued);
-            queued.clear();
+            // The others would wait for the same partition, unless the cause is this reader's end.
+            List<Reader> behind = reader.query.until().isEmpty() ? List.copyOf(queued) : List.of();
+            behind.forEach(queued::remove);
             if (leave()) ends.refuse(reader, error);
             for (Reader each : behind) ends.refuse(each, error);
         }

@@ -72,9 +72,10 @@ final class Budgets {
         all.keySet().removeIf(partition -> !site.has(partition));
         long stamp = Sizes.cut(all.values(), site.retention().bytesMax());
         if (stamp == 0) return;
+        long doomed = Ledger.doomed(all.values(), site.retention());
         for (int partition : site.partitions()) {
             ShardId leader = network.leaderOf(partition);
-            if (leader != null) network.send(leader, new FeedMessage.Cut(site.number(), partition, stamp));
+            if (leader != null) network.send(leader, new FeedMessage.Cut(site.number(), partition, stamp, doomed));
         }
     }
 

@@ -27,7 +27,12 @@ public final class ChangeFeeds {
     /// @param bytes those of the events in the partitions that it leads
     /// @param delayMillis the greatest age of an event that it has lately given to a reader, or the time for which
     ///     its readers have been waiting for a partition
-    public record Figures(long bytes, long delayMillis) {}
+    public record Figures(long bytes, long delayMillis) {
+        /// The figures of two shards together.
+        public Figures plus(Figures other) {
+            return new Figures(bytes + other.bytes, Math.max(delayMillis, other.delayMillis));
+        }
+    }
 
     private final ShardContext shard;
     private final long readBytesMax;
@@ -80,7 +85,7 @@ public final class ChangeFeeds {
             case FeedMessage.Size size -> budgets.receive(size);
             case FeedMessage.Cut cut -> {
                 Ledger ledger = led.ledger(cut.feed(), cut.partition());
-                if (ledger != null) ledger.cut(cut.stamp());
+                if (ledger != null) ledger.cut(cut.stamp(), cut.doomed());
             }
         }
     }

@@ -43,7 +43,10 @@ final class FeedCodec {
             }
             case FeedMessage.News news -> begin(NEWS, message, sink).putLong(news.stamp());
             case FeedMessage.Size size -> size.sizes().encode(begin(SIZE, message, sink));
-            case FeedMessage.Cut cut -> begin(CUT, message, sink).putLong(cut.stamp());
+            case FeedMessage.Cut cut -> {
+                begin(CUT, message, sink).putLong(cut.stamp());
+                sink.putLong(cut.doomed());
+            }
         }
     }
 
@@ -93,7 +96,7 @@ final class FeedCodec {
             case REFUSED -> new FeedMessage.Refused(feed, partition, source.getLong(), source.getText());
             case NEWS -> new FeedMessage.News(feed, partition, source.getLong());
             case SIZE -> new FeedMessage.Size(feed, partition, Sizes.decode(source));
-            case CUT -> new FeedMessage.Cut(feed, partition, source.getLong());
+            case CUT -> new FeedMessage.Cut(feed, partition, source.getLong(), source.getLong());
             default -> throw new MalformedException("a message of change feeds of the unknown kind " + kind);
         };
     }

@@ -43,7 +43,7 @@ sealed interface FeedMessage {
     ///
     /// @param closed all events up to this stamp are committed, and no other will appear
     /// @param newest the highest stamp of an event, committed or not
-    /// @param trimmed events up to this stamp may be deleted
+    /// @param trimmed events up to this stamp may be deleted, or will be soon if the reader skips gaps
     /// @param whyBehind what keeps the closed time from advancing; empty if nothing but the clock does
     record Marks(long closed, long newest, long trimmed, long spanVersion, String whyBehind) {}
 
@@ -59,5 +59,7 @@ sealed interface FeedMessage {
     record Size(int feed, int partition, Sizes sizes) implements FeedMessage {}
 
     /// Tells a leader to delete the events up to a stamp.
-    record Cut(int feed, int partition, long stamp) implements FeedMessage {}
+    ///
+    /// @param doomed see [Ledger#cut]
+    record Cut(int feed, int partition, long stamp, long doomed) implements FeedMessage {}
 }

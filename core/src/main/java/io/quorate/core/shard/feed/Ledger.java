@@ -15,6 +15,7 @@ import io.quorate.core.time.HybridTime;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,6 +36,12 @@ final class Ledger {
     /// Least time between two sweeps of events that are too old, and the delay after rows could not be read.
     private static final long SWEEP_NANOS = 1_000_000_000;
 
+    /// Events stay for this share of `changes` longer, so that a reader that begins at the oldest has time to
+    /// start. In a full feed that reader skips the same share of `changes-bytes`.
+    private static final int GRACE_SHARE = 10;
+
+    private static final long GRACE_MILLIS_MAX = 600_000;
+
     final int feed;
     final Closing closing;
     private final Partition partition;
@@ -52,8 +59,14 @@ final class Ledger {
     /// No event lies in front of this place; [Place#END] if there is none.
     private Place oldest = Place.START;
 
-    /// The stamp up to which `changes-bytes` wants the events deleted.
+    /// The stamp up to which the events are older than `changes`.
+    private long outdated;
+
+    /// The stamp up to which the events are to be deleted.
     private long cut;
+
+    /// The stamp up to which `changes-bytes` is about to delete them.
+    private long doomed;
 
     private boolean isLoaded;
     private boolean isPastOldHolds;
@@ -97,6 +110,11 @@ final class Ledger {
         return trimmed;
     }
 
+    /// The stamp behind which `OLDEST` lies.
+    long outdated() {
+        return Math.max(trimmed, Math.max(outdated, Math.min(doomed, newest())));
+    }
+
     /// See [FeedMessage.Marks#newest].
     long newest() {
         return Math.max(sizes.newest(), trimmed);
@@ -116,8 +134,16 @@ final class Ledger {
     }
 
     /// Has the events up to a stamp deleted.
-    void cut(long stamp) {
+    ///
+    /// @param next the stamp up to which the next ones will be deleted soon
+    void cut(long stamp, long next) {
         cut = Math.max(cut, stamp);
+        doomed = Math.max(doomed, next);
+    }
+
+    /// The stamp up to which the events of a full feed are the next to be deleted.
+    static long doomed(Collection<Sizes> all, Retention retention) {
+        return Sizes.cut(all, retention.bytesMax() - retention.bytesMax() / GRACE_SHARE);
     }
 
     /// Begins the work that is due.
@@ -128,15 +154,22 @@ final class Ledger {
             run(this::load);
             return;
         }
-        cut(Sizes.cut(List.of(sizes), retention.bytesMax()));
-        long oldMillis = partition.nowMillis() - retention.millis();
+        long excess = Sizes.cut(List.of(sizes), retention.bytesMax());
+        if (excess > 0) cut(excess, doomed(List.of(sizes), retention));
         if (now - dueNanos >= 0) {
             dueNanos = now + SWEEP_NANOS;
-            int era = HybridTime.era(oldest.equals(Place.START) ? 0 : Math.min(oldest.stamp(), partition.latestTime()));
-            cut(Math.max(sizes.lastUpTo(oldMillis), HybridTime.inEra(era, oldMillis)));
+            long oldMillis = partition.nowMillis() - retention.millis();
+            outdated = Math.min(stampAt(oldMillis), newest());
+            cut(stampAt(oldMillis - Math.min(retention.millis() / GRACE_SHARE, GRACE_MILLIS_MAX)), 0);
         }
         if (oldest.stamp() <= cut) run(this::trim);
         else if (!isSaved && now - savedNanos >= SAVE_NANOS) write(new ArrayList<>(), trimmed, sizes);
+    }
+
+    /// The stamp up to which the events are older than a reading of the clock.
+    private long stampAt(long millis) {
+        int era = HybridTime.era(Math.min(oldest.stamp(), partition.latestTime()));
+        return Math.max(sizes.lastUpTo(millis), HybridTime.inEra(era, millis));
     }
 
     private void run(Consumer<Transaction> step) {

@@ -77,7 +77,7 @@ final class Pages {
             return;
         }
         FeedMessage.Range range = ask.range();
-        Place from = range.skipsGap() ? range.from().later(Place.behind(ledger.trimmed())) : range.from();
+        Place from = range.skipsGap() ? range.from().later(Place.behind(ledger.outdated())) : range.from();
         Place end = range.to().earlier(Place.behind(closed));
         if (!from.isBefore(end.earlier(Place.behind(ledger.newest())))) {
             send(to, ask, ledger, closed, end, List.of());
@@ -129,7 +129,7 @@ final class Pages {
         var marks = new FeedMessage.Marks(
                 closed,
                 ledger.newest(),
-                ledger.trimmed(),
+                ask.range().skipsGap() ? ledger.outdated() : ledger.trimmed(),
                 shard.partitions().spanVersion(ask.partition()),
                 ledger.closing.whyBehind());
         network.send(to, new FeedMessage.Found(ask.feed(), ask.partition(), ask.id(), marks, reached, events));

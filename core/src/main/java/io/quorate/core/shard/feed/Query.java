@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 
 /// The arguments of `CHANGES`.
 ///
+/// @param countMax 0 if only the place of the start is wanted
 /// @param blockMillis 0 to wait for ever; empty not to wait
 record Query(
         String table,
@@ -52,10 +53,16 @@ record Query(
         long lastSlot = HashSlot.COUNT - 1;
         long count = USUAL_COUNT;
         OptionalLong block = OptionalLong.empty();
+        boolean endsAtStart = false;
         for (int at = 3; at < words.length; at += 2) {
             if (at + 1 == words.length) throw new Refusal(SYNTAX);
             byte[] value = words[at + 1];
-            if (Execution.says(words[at], "UNTIL")) until = Optional.of(Cursor.parse(value, table));
+            if (Execution.says(words[at], "UNTIL") && start == Start.OLDEST && Execution.says(value, "OLDEST"))
+                endsAtStart = true;
+            else if (Execution.says(words[at], "UNTIL")
+                    && (Execution.says(value, "NOW") || Execution.says(value, "OLDEST")))
+                throw new Refusal("ERR UNTIL needs a cursor: CHANGES " + table + " NOW gives the present one");
+            else if (Execution.says(words[at], "UNTIL")) until = Optional.of(Cursor.parse(value, table));
             else if (Execution.says(words[at], "MATCH")) pattern = new Glob(value);
             else if (Execution.says(words[at], "COUNT")) count = number(value);
             else if (Execution.says(words[at], "BLOCK")) block = OptionalLong.of(number(value));
@@ -72,7 +79,9 @@ record Query(
             throw new Refusal(
                     "ERR SLOTS needs a first and a last slot from 0 to " + (HashSlot.COUNT - 1) + ", in that order");
         var selection = new Selection(pattern, (int) firstSlot, (int) lastSlot + 1);
-        return new Query(table, start, cursor, until, selection, (int) Math.min(count, COUNT_MAX), block);
+        return endsAtStart
+                ? new Query(table, start, cursor, Optional.empty(), selection, 0, OptionalLong.empty())
+                : new Query(table, start, cursor, until, selection, (int) Math.min(count, COUNT_MAX), block);
     }
 
     private static long number(byte[] word) {

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class Reading {
     /// What to read.
     ///
-    /// @param from [Place#END] to find only the present place
     /// @param skipsGap whether to begin at the oldest event that is kept
+    /// @param countMax 0 to find only a place: that in front of the oldest event, or else the present one
     /// @param wanted a stamp to read up to, at least
     /// @param isForTail whether to end as soon as there are events, and to ask for news
     record Order(
@@ -124,6 +124,9 @@ final class Reading {
     private long mergedBytes;
     private long newest;
 
+    /// The highest time that a partition has closed.
+    private long closed;
+
     /// The stamp to read up to; -1 in the first round.
     private long target;
 
@@ -151,7 +154,7 @@ final class Reading {
     }
 
     private boolean findsPlace() {
-        return order.from().equals(Place.END);
+        return order.countMax() == 0;
     }
 
     private Place floor() {
@@ -166,8 +169,8 @@ final class Reading {
         mergedBytes = 0;
         target = -1;
         if (order.skipsGap()) from = from.later(floor());
-        frontier = findsPlace() ? Place.START : from;
-        if (from.isBefore(floor()) && shard.rules().hold(Rule.GAP_IS_REPORTED)) {
+        frontier = from;
+        if (!findsPlace() && from.isBefore(floor()) && shard.rules().hold(Rule.GAP_IS_REPORTED)) {
             end(Listener::lost);
             return;
         }
@@ -184,6 +187,11 @@ final class Reading {
     private void forgetQuestions() {
         for (Source source : sources.values()) if (source.asked != null) questions.remove(source.asked.id());
         openCount = 0;
+    }
+
+    /// A place that some partition has reached, whatever the reader's cursor says.
+    Place reached() {
+        return Place.behind(closed);
     }
 
     /// Ends the reading without a word to its listener.
@@ -283,10 +291,12 @@ final class Reading {
         questions.remove(found.id());
         source.asked = null;
         openCount--;
-        if (!findsPlace() && source.reached.stamp() <= marks.trimmed() && marks.trimmed() > 0) {
+        if (source.reached.stamp() <= marks.trimmed() && marks.trimmed() > 0) {
             if (order.skipsGap()) {
                 from = from.later(Place.behind(marks.trimmed()));
-            } else if (source.reached.isBefore(order.to()) && shard.rules().hold(Rule.GAP_IS_REPORTED)) {
+            } else if (!findsPlace()
+                    && source.reached.isBefore(order.to())
+                    && shard.rules().hold(Rule.GAP_IS_REPORTED)) {
                 end(Listener::lost);
                 return;
             }
@@ -298,6 +308,7 @@ final class Reading {
         source.hasAnswered = true;
         source.why = marks.whyBehind();
         newest = Math.max(newest, marks.newest());
+        closed = Math.max(closed, marks.closed());
         if (openCount == 0) endRound();
     }
 
@@ -305,6 +316,12 @@ final class Reading {
 
     private void endRound() {
         boolean isFirst = target < 0;
+        // Every partition has closed the stamp of a true cursor before.
+        if (isFirst && order.to().isBefore(Place.END) && order.to().lastStamp() > closed) {
+            end(its -> its.stalled("TRYAGAIN no partition of table " + site.table()
+                    + " has reached the cursor of UNTIL: nothing was done"));
+            return;
+        }
         if (isFirst)
             target = Math.min(Math.max(newest, order.wanted()), order.to().lastStamp());
         merge();
@@ -343,8 +360,13 @@ final class Reading {
                 merged.add(source.ahead.remove());
         }
         merged.subList(known, merged.size()).sort(Comparator.comparing(Event::place));
-        if (order.skipsGap()) merged.removeIf(event -> event.place().isBefore(from));
+        dropSkipped();
         mergedBytes = merged.stream().mapToLong(Event::weight).sum();
+    }
+
+    /// An answer may have moved the oldest place behind events that are merged already.
+    private void dropSkipped() {
+        if (order.skipsGap()) merged.removeIf(event -> event.place().isBefore(from));
     }
 
     private boolean hasWholeStamp() {
@@ -355,13 +377,15 @@ final class Reading {
     private boolean isWorthReturning() {
         long waitedNanos = shard.env().monotonicNanos() - beganNanos;
         if (target < 0 || waitedNanos < PATIENCE_NANOS) return false;
-        return findsPlace()
+        return findsPlace() && order.skipsGap()
                 || hasWholeStamp()
                 || waitedNanos >= SEARCH_NANOS && slowest().hasMore && from.isBefore(frontier);
     }
 
     private void finish() {
-        Batch batch = Batch.of(merged, findsPlace() ? frontier : frontier.later(from), order.countMax(), newest);
+        dropSkipped();
+        Place end = findsPlace() && order.skipsGap() ? from : frontier.later(from);
+        Batch batch = Batch.of(merged, end, order.countMax(), newest);
         end(its -> its.found(batch));
     }
 

@@ -23,7 +23,7 @@ public final class FeedStamps {
         this.rules = rules;
     }
 
-    /// Sets how far a stamp may advance a partition's clock beyond this node's time.
+    /// Sets how far a stamp may advance a partition's clock beyond its own time and this node's.
     public void allow(Duration skewMax) {
         skewMillisMax = skewMax.toMillis();
     }
@@ -37,7 +37,8 @@ public final class FeedStamps {
     void admit(Partition partition, Share share) {
         if (share.feeds() != partitions.feeds().digest() && rules.hold(Rule.SHARE_KNOWS_FEEDS))
             throw Refusing.later("a table or its change feed has changed");
-        long aheadMillis = HybridTime.millis(share.stamp()) - env.wallMillis();
+        long aheadMillis = HybridTime.millis(share.stamp())
+                - Math.max(env.wallMillis(), HybridTime.millis(partition.latestTime()));
         if (share.stamp() > partition.latestTime()
                 && aheadMillis > skewMillisMax
                 && rules.hold(Rule.FAR_STAMP_IS_REFUSED)) {

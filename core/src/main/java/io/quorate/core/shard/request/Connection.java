@@ -211,6 +211,11 @@ public final class Connection implements Caller {
         return waitsFor == WaitReason.DATA;
     }
 
+    /// True if a request waits for what other clients may never write: data in keys, or changes in a feed.
+    public boolean awaitsWrites() {
+        return lacksData() || waitsFor == WaitReason.CHANGES;
+    }
+
     /// True if the connection has the order `connection`.
     public boolean keepsOrder() {
         return kind == Kind.PLAIN && partitions.pipelineOrder() == PipelineOrder.CONNECTION && !client.isOrderedByKey();

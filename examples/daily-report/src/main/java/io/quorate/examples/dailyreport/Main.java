@@ -3,24 +3,33 @@ package io.quorate.examples.dailyreport;
 import io.quorate.client.QuorateClient;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.apache.spark.SparkConf;
-import org.apache.spark.SparkException;
+import org.apache.spark.SparkThrowable;
 import org.apache.spark.sql.SparkSession;
+import org.apache.spark.sql.streaming.StreamingQueryException;
+import org.apache.spark.sql.streaming.Trigger;
 
 /// `./quorate example daily-report [ADDRESS [TIME]]`: reports the days before TIME, by default those before today.
+/// With `--live CHECKPOINT [ADDRESS]` it keeps a report of all days up to date, until it is ended.
 public final class Main {
-    private static final String USAGE = "usage: daily-report [HOST:PORT [TIME]], with a TIME like 2026-12-20T00:00Z";
+    private static final String USAGE =
+            "usage: daily-report [HOST:PORT [TIME]], with a TIME like 2026-12-20T00:00Z; or --live CHECKPOINT [HOST:PORT]";
+
+    private static final String USUAL_ADDRESS = "127.0.0.1:7001";
 
     private Main() {}
 
     public static void main(String[] args) {
         int status = 0;
         try {
-            run(args, System.out::println);
+            if (args.length > 0 && args[0].equals("--live")) runLive(args);
+            else run(args, System.out::println);
         } catch (Exception failure) { // Spark throws checked exceptions that it does not declare
             Throwable cause = failure;
-            while (cause instanceof SparkException && cause.getCause() != null) cause = cause.getCause();
+            while (cause instanceof SparkThrowable && cause.getCause() != null) cause = cause.getCause();
             System.err.println("daily-report: " + cause.getMessage());
             status = 1;
         }
@@ -29,10 +38,21 @@ public final class Main {
 
     static void run(String[] args, Consumer<String> out) {
         if (args.length > 2 || args.length > 0 && args[0].startsWith("-")) throw new IllegalArgumentException(USAGE);
-        String address = args.length > 0 ? args[0] : "127.0.0.1:7001";
+        String address = args.length > 0 ? args[0] : USUAL_ADDRESS;
         Instant upTo = args.length > 1 ? OffsetDateTime.parse(args[1]).toInstant() : Instant.now();
         try (QuorateClient client = QuorateClient.connect(address)) {
             new DailyReport(session(), client, address).update(upTo, out);
+        }
+    }
+
+    private static void runLive(String[] args) throws TimeoutException, StreamingQueryException {
+        if (args.length < 2 || args.length > 3) throw new IllegalArgumentException(USAGE);
+        String address = args.length > 2 ? args[2] : USUAL_ADDRESS;
+        try (QuorateClient client = QuorateClient.connect(address)) {
+            var query = new LiveReport(session(), address)
+                    .start(client, args[1], Trigger.ProcessingTime(1, TimeUnit.SECONDS));
+            System.out.println("table " + LiveReport.TABLE + " follows the orders; Ctrl-C ends that");
+            query.awaitTermination();
         }
     }
 

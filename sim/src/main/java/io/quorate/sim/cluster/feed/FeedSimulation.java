@@ -46,8 +46,12 @@ public final class FeedSimulation {
 
     private static Map<Rule, String> unitTested() {
         Map<Rule, String> tests = new EnumMap<>(Rule.class);
-        for (Rule rule : List.of(Rule.EVENTS_OUTLIVE_FLUSH, Rule.FAR_STAMP_IS_REFUSED, Rule.GAP_IS_REPORTED))
-            tests.put(rule, "FeedStoryTest.aStoryFailsWithoutItsRule");
+        for (Rule rule : List.of(
+                Rule.EVENTS_OUTLIVE_FLUSH,
+                Rule.FAR_STAMP_IS_REFUSED,
+                Rule.GAP_IS_REPORTED,
+                Rule.SHARE_KNOWS_FEEDS,
+                Rule.FEED_AWAITS_OLD_HOLDS)) tests.put(rule, "FeedStoryTest.aStoryFailsWithoutItsRule");
         return tests;
     }
 

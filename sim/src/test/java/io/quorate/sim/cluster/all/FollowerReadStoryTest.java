@@ -98,11 +98,15 @@ class FollowerReadStoryTest {
         assertThat(a).isEqualTo(b).containsExactly("new");
     }
 
-    private static boolean isFinish(WireMessage message) {
+    static boolean isFinish(WireMessage message) {
+        return is(TxnMessage.Finish.class, message);
+    }
+
+    static boolean is(Class<? extends TxnMessage> kind, WireMessage message) {
         if (message.kind() != MessageKind.TRANSACTIONS.code()) return false;
         var body = new ByteSource(message.frame());
         body.skip(HEADER_BYTES);
-        return TxnCodec.decode(body) instanceof TxnMessage.Finish;
+        return kind.isInstance(TxnCodec.decode(body));
     }
 
     /// The leader pops only once the waiter's node has said that the client is still there.

@@ -1,0 +1,144 @@
+package io.quorate.cli.changes;
+
+import io.quorate.cli.AskedNode;
+import io.quorate.server.authority.WholeFile;
+import io.quorate.server.client.RespClient;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.ConnectException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `quorate changes`: follows the change feed of a table.
+@Command(
+        name = "changes",
+        description = {
+            "Prints the changes of a table as JSON lines, and waits for more. TABLE ALTER name changes=24h turns its feed on.",
+            "With --cursor-file a later run goes on where this one has ended. The file is written after each page of lines, so after a kill the last page may be printed again."
+        },
+        mixinStandardHelpOptions = true,
+        sortOptions = false)
+public final class ChangesCommand implements Callable<Integer> {
+    private static final int BLOCK_MILLIS = 5_000;
+
+    /// Longer than a wait for events, and than a node takes to name a partition that stalls.
+    private static final int ANSWER_MILLIS = 20_000;
+
+    /// Time for which a feed that has answered before may fail.
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final int FILE_BYTES_MAX = 1_024;
+
+    @CommandLine.Spec
+    private CommandLine.Model.CommandSpec spec;
+
+    @CommandLine.Mixin
+    private AskedNode node;
+
+    @Parameters(paramLabel = "TABLE", description = "The table, such as default.")
+    private String table = "";
+
+    @Option(
+            names = "--from",
+            paramLabel = "PLACE",
+            description = "oldest, now or a cursor, unless the file has one (default: oldest).")
+    private String from = "OLDEST";
+
+    @Option(names = "--cursor-file", paramLabel = "FILE", description = "Keeps the cursor behind the printed lines.")
+    private @Nullable Path cursorFile;
+
+    @Option(names = "--match", paramLabel = "PATTERN", description = "Only the keys that match, as for SCAN.")
+    private String pattern = "*";
+
+    @Option(names = "--no-wait", description = "Ends behind the changes that are made by now.")
+    private boolean ends;
+
+    private @Nullable RespClient client;
+
+    /// When the feed last answered; empty before its first reply.
+    private OptionalLong answeredNanos = OptionalLong.empty();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        try {
+            follow(start(), spec.commandLine().getOut());
+            return 0;
+        } catch (ConnectException nobody) {
+            throw AskedNode.unreachable(node.port().toString(), nobody);
+        } finally {
+            disconnect();
+        }
+    }
+
+    /// An editor may have added a byte order mark and a line break, or saved the file as UTF-16.
+    private String start() throws IOException {
+        if (cursorFile == null || Files.notExists(cursorFile)) return from;
+        String text = Files.isRegularFile(cursorFile) && Files.size(cursorFile) <= FILE_BYTES_MAX
+                ? Files.readString(cursorFile, StandardCharsets.ISO_8859_1)
+                        .replaceAll("[\\s\\x00\\xbb\\xbf\\xef\\xfe\\xff]", "")
+                : "?";
+        if (text.matches("\\p{XDigit}*")) return text.isEmpty() ? from : text;
+        throw new IOException("--cursor-file: " + cursorFile
+                + " has no cursor (name a new file, or one that this command has written)");
+    }
+
+    private void follow(String start, PrintWriter out) throws IOException, InterruptedException {
+        String end = ends ? String.valueOf(changes("NOW").getFirst()) : "";
+        String cursor = start;
+        String saved = "";
+        while (true) {
+            List<?> page =
+                    ends ? changes(cursor, "UNTIL", end) : changes(cursor, "BLOCK", Integer.toString(BLOCK_MILLIS));
+            for (Object event : (List<?>) page.getLast())
+                out.print(EventLines.of((List<?>) Objects.requireNonNull(event)) + "\n");
+            if (out.checkError())
+                throw new IOException("the output is closed; the cursor stays in front of the last page");
+            cursor = String.valueOf(page.getFirst());
+            if (cursorFile != null && !cursor.equals(saved)) WholeFile.write(cursorFile, cursor + "\n");
+            if (ends && cursor.equals(saved)) return;
+            saved = cursor;
+        }
+    }
+
+    /// Repeats the request while a node restarts, or a partition has no leader.
+    private List<?> changes(String cursor, String... more) throws IOException, InterruptedException {
+        String[] request = Stream.concat(Stream.of("CHANGES", table, cursor, "MATCH", pattern), Stream.of(more))
+                .map(word -> new String(word.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1))
+                .toArray(String[]::new);
+        while (true) {
+            try {
+                if (client == null) client = node.port().connect(ANSWER_MILLIS);
+                List<?> page = (List<?>) Objects.requireNonNull(client.call(request));
+                answeredNanos = OptionalLong.of(System.nanoTime());
+                return page;
+            } catch (IOException failure) {
+                disconnect();
+                String why = String.valueOf(failure.getMessage());
+                boolean mayPass = !(failure instanceof RespClient.RefusedException)
+                        || why.matches("(TRYAGAIN|CLUSTERDOWN|OVERLOADED|LOADING|BUSY) .*");
+                if (!mayPass) throw new IOException(why.replaceFirst("^ERR ", ""), failure);
+                if (answeredNanos.isEmpty() || System.nanoTime() - answeredNanos.getAsLong() > PATIENCE.toNanos())
+                    throw failure;
+                Thread.sleep(PAUSE);
+            }
+        }
+    }
+
+    private void disconnect() throws IOException {
+        if (client != null) client.close();
+        client = null;
+    }
+}

@@ -1,0 +1,97 @@
+package io.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.server.Node;
+import io.quorate.server.client.RespClient;
+import io.quorate.server.config.Configuration;
+import io.quorate.server.config.Sources;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `quorate changes` against a single node.
+@NullMarked
+class ChangesCommandTest {
+    @TempDir
+    Path folder;
+
+    private Node node;
+
+    @BeforeEach
+    void start() throws Exception {
+        Configuration configuration = Configuration.defaults();
+        for (String setting : List.of("data=" + folder.resolve("data"), "port=0", "admin-port=-1"))
+            configuration = Sources.set(configuration, setting);
+        node = Node.start(configuration);
+        write("TABLE CREATE t changes=1h");
+    }
+
+    @AfterEach
+    void stop() {
+        node.stop();
+        assertThat(node.awaitEnd()).isZero();
+    }
+
+    private void write(String... lines) throws IOException {
+        try (var client = new RespClient(node.port())) {
+            for (String line : lines) client.call(line.split(" ", -1));
+        }
+    }
+
+    private Run run(String table) {
+        return Run.of(
+                "changes",
+                table,
+                "--port",
+                Integer.toString(node.port()),
+                "--no-wait",
+                "--cursor-file",
+                folder.resolve("cursor").toString());
+    }
+
+    private List<String> lines() {
+        Run run = run("t");
+        assertThat(run.status()).as(run.err()).isZero();
+        return run.out()
+                .lines()
+                .map(line -> line.replaceFirst("\"stamp\":\"\\d+-\\d+\",", ""))
+                .toList();
+    }
+
+    @Test
+    void aSecondRunGoesOnBehindTheFirst() throws IOException {
+        write("HSET t:1 a \"1\"", "ZADD t:2 1.5 a inf b");
+        assertThat(lines())
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("\"key\":\"t:1\"", "\"value\":{\"a\":\"\\\"1\\\"\"}"),
+                        line -> assertThat(line).contains("\"value\":{\"a\":1.5,\"b\":\"inf\"}"));
+        assertThat(lines()).isEmpty();
+
+        Path cursor = folder.resolve("cursor");
+        Files.writeString(cursor, Files.readString(cursor).strip() + "\r\n", StandardCharsets.UTF_16);
+        write("SET t:3 \u00ff");
+        assertThat(lines()).singleElement().asString().contains("\"value\":{\"base64\":\"/w==\"}");
+    }
+
+    @Test
+    void aFailureNamesItsCauseAndKeepsTheFile() throws IOException {
+        assertThat(run("default").err()).contains("changes=");
+        assertThat(lines()).isEmpty();
+        write("TABLE ALTER t changes=off", "TABLE ALTER t changes=1h");
+        assertThat(run("t").err()).contains("CURSORLOST");
+
+        Files.writeString(folder.resolve("cursor"), "my notes");
+        Run run = run("t");
+        assertThat(run.status()).isNotZero();
+        assertThat(run.err()).contains("has no cursor");
+        assertThat(folder.resolve("cursor")).hasContent("my notes");
+    }
+}

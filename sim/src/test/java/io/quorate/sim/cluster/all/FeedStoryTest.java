@@ -1,0 +1,225 @@
+package io.quorate.sim.cluster.all;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.core.control.LayoutPolicy;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.time.HybridTime;
+import io.quorate.core.txn.TxnMessage;
+import io.quorate.sim.cluster.feed.FeedSimulation;
+import io.quorate.sim.cluster.feed.FeedWorkload;
+import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.workload.Replies;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Stories of the feed of the table `default`, on three nodes with four partitions.
+class FeedStoryTest {
+    private static final long MILLI = 1_000_000;
+
+    /// The place of the stamp in a cursor.
+    private static final int STAMP_AT = 14;
+
+    /// They lie in all partitions.
+    private static final List<String> KEYS = List.of("a", "b", "c", "d", "e", "f", "g", "h");
+
+    private static Story story(Rules rules, String options) {
+        Story story = Story.of(rules, LayoutPolicy.SPREAD, 2);
+        story.ask("TABLE ALTER default " + options);
+        return story;
+    }
+
+    private static StoryClient client(Story story, int node) {
+        NodeProcess process = story.node(node).running();
+        return new StoryClient(story, process, process.nextShard());
+    }
+
+    private static String setAll(String value) {
+        return "MSET" + KEYS.stream().map(key -> " " + key + " " + value).collect(Collectors.joining());
+    }
+
+    private static String now(Story story) {
+        return Replies.toString(
+                Replies.elements(story.ask("CHANGES default NOW")).getFirst());
+    }
+
+    /// One field of each event behind a cursor.
+    private static List<String> fields(Story story, String cursor, String name) {
+        return Replies.elements(
+                        Replies.elements(story.ask("CHANGES default " + cursor)).getLast())
+                .stream()
+                .map(event -> (List<?>) Objects.requireNonNull(FeedWorkload.plain(event)))
+                .map(event -> String.valueOf(event.get(event.indexOf(name) + 1)))
+                .toList();
+    }
+
+    static Set<Rule> rules() {
+        return FeedSimulation.UNIT_TESTED.keySet();
+    }
+
+    @ParameterizedTest
+    @MethodSource("rules")
+    void aStoryFailsWithoutItsRule(Rule rule) {
+        Consumer<Rules> story = switch (rule) {
+            case EVENTS_OUTLIVE_FLUSH -> FeedStoryTest::aFlushIsOneMoreChange;
+            case FAR_STAMP_IS_REFUSED -> FeedStoryTest::aTimeThatIsAheadExpiresNoKeyElsewhere;
+            case GAP_IS_REPORTED -> FeedStoryTest::aReaderThatWasAwayTooLongIsTold;
+            case SHARE_KNOWS_FEEDS -> FeedStoryTest::aLateShareGetsItsEvents;
+            case FEED_AWAITS_OLD_HOLDS -> FeedStoryTest::theFirstCursorAwaitsOlderTransactions;
+            default -> throw new IllegalArgumentException(rule + " has no story");
+        };
+        story.accept(Rules.ALL);
+        assertThatThrownBy(() -> story.accept(Rules.without(rule))).isInstanceOf(AssertionError.class);
+    }
+
+    private static void aFlushIsOneMoreChange(Rules rules) {
+        Story story = story(rules, "changes=1h");
+        String cursor = now(story);
+        story.ask("SET a 1");
+        story.ask("FLUSHALL");
+        assertThat(fields(story, cursor, "kind")).hasSize(5).containsSubsequence("put", "flush");
+    }
+
+    private static void aTimeThatIsAheadExpiresNoKeyElsewhere(Rules rules) {
+        Story story = story(rules, "changes=1h");
+        jumpAll(story, 600);
+        for (String key : KEYS) story.ask("SET " + key + " early");
+        jumpAll(story, -600);
+        assertThat(client(story, 1).ask(setAll("v")))
+                .as("these partitions are equally far ahead")
+                .isEqualTo("+OK");
+        story.ask("TABLE CREATE later partition=one changes=1h");
+        story.ask("SET later:lock holder EX 60");
+        client(story, 1).ask("MSET a v later:k v");
+        assertThat(client(story, 1).ask("SETNX later:lock thief")).isEqualTo(":0");
+    }
+
+    private static void jumpAll(Story story, long seconds) {
+        story.run.fleet().nodes().forEach(node -> node.machine().clocks().jump(seconds * Story.SECOND));
+        story.pass(2);
+    }
+
+    private static void aReaderThatWasAwayTooLongIsTold(Rules rules) {
+        Story story = story(rules, "changes=10s");
+        String cursor = now(story);
+        story.ask(setAll("old"));
+        story.pass(30);
+        story.ask("SET a new");
+        assertThat(client(story, 1).ask("CHANGES default " + cursor)).contains("CURSORLOST");
+        assertThat(fields(story, "OLDEST", "value")).containsExactly("new");
+    }
+
+    /// The transaction has begun before the feed, and its shares reach leaders that know it.
+    private static void aLateShareGetsItsEvents(Rules rules) {
+        Story story = story(rules, "changes=off");
+        Runnable release = story.run
+                .fleet()
+                .network()
+                .hold(message -> FollowerReadStoryTest.is(TxnMessage.Prepare.class, message));
+        StoryClient writer = client(story, 1);
+        writer.send(setAll("v"));
+        story.run.runUntil(story.run.nowNanos() + 100 * MILLI);
+        story.ask("TABLE ALTER default changes=1h");
+        release.run();
+        story.await(() -> !writer.replies.isEmpty());
+        assertThat(writer.replies).containsExactly("+OK");
+        assertThat(fields(story, "OLDEST", "key")).containsExactlyInAnyOrderElementsOf(KEYS);
+    }
+
+    /// A scan that follows the cursor must see the transaction, which has no events.
+    private static void theFirstCursorAwaitsOlderTransactions(Rules rules) {
+        Story story = story(rules, "changes=off");
+        Runnable finish = story.run.fleet().network().hold(FollowerReadStoryTest::isFinish);
+        client(story, 1).send(setAll("v"));
+        story.run.runUntil(story.run.nowNanos() + 100 * MILLI);
+        story.ask("TABLE ALTER default changes=1h");
+        StoryClient reader = client(story, 2);
+        reader.send("CHANGES default NOW");
+        story.run.runUntil(story.run.nowNanos() + 300 * MILLI);
+        assertThat(reader.replies).isEmpty();
+        finish.run();
+        assertThat(fields(story, now(story), "key")).isEmpty();
+    }
+
+    @Test
+    void theBoundOfBytesDeletesOldEventsAndStopsNoWriter() {
+        Story story = story(Rules.ALL, "changes=1h changes-bytes=64kib");
+        String cursor = now(story);
+        for (int i = 0; i < 30; i++)
+            assertThat(client(story, 1).ask(setAll("v".repeat(1_000)))).isEqualTo("+OK");
+        story.pass(10);
+        assertThat(client(story, 2).ask("CHANGES default " + cursor)).contains("CURSORLOST", "changes-bytes");
+        assertThat(fields(story, "OLDEST", "key")).hasSizeBetween(KEYS.size(), 64);
+    }
+
+    @Test
+    void aCursorOutlivesGatheringAndAFailover() {
+        Story story = story(Rules.ALL, "changes=1h");
+        String cursor = now(story);
+        story.ask("SET a 1");
+        story.ask("GATHER ADD default a");
+        story.ask("SET a 2");
+        story.node((int) story.leader(0).node().value()).kill();
+        story.ask("GATHER REMOVE default a");
+        story.ask("SET a 3");
+        assertThat(fields(story, cursor, "value")).containsExactly("1", "2", "3");
+    }
+
+    @Test
+    void nowLiesBehindAWriteOfAClockThatIsAhead() {
+        Story story = story(Rules.ALL, "changes=1h");
+        story.node(1).machine().clocks().jump(450 * MILLI);
+        for (String key : KEYS) story.ask("SET " + key + " v");
+        assertThat(fields(story, now(story), "key")).isEmpty();
+    }
+
+    /// The cursor with a stamp in the far future, and the checksum that fits.
+    private static String forged(String cursor) {
+        var bytes = ByteBuffer.wrap(HexFormat.of().parseHex(cursor));
+        bytes.putLong(STAMP_AT, bytes.getLong(STAMP_AT) + HybridTime.of(3_600_000, 0));
+        var crc = new CRC32C();
+        crc.update(bytes.array(), 0, bytes.limit() - Integer.BYTES);
+        return HexFormat.of()
+                .formatHex(bytes.putInt(bytes.limit() - Integer.BYTES, (int) crc.getValue())
+                        .array());
+    }
+
+    @Test
+    void aCursorOfTheFutureHoldsUpNoOtherReader() {
+        Story story = story(Rules.ALL, "changes=1h");
+        String cursor = now(story);
+        StoryClient first = client(story, 1);
+        first.send("CHANGES default " + forged(cursor) + " BLOCK 0");
+        story.pass(1);
+        var second = new StoryClient(story, first.process, first.shard);
+        assertThat(second.ask("CHANGES default NOW BLOCK 100")).doesNotContain("TRYAGAIN");
+        assertThat(second.ask("CHANGES default " + cursor + " UNTIL " + forged(cursor)))
+                .contains("has reached the cursor");
+    }
+
+    @Test
+    void aReaderHasTimeToBeginAtTheOldestEventOfAFullFeed() {
+        Story story = story(Rules.ALL, "changes=1h changes-bytes=256kib");
+        Runnable write = () -> {
+            story.ask(setAll("v".repeat(500)));
+            story.pass(1);
+        };
+        for (int i = 0; i < 80; i++) write.run();
+        String oldest = Replies.toString(Replies.elements(story.ask("CHANGES default OLDEST UNTIL OLDEST"))
+                .getFirst());
+        write.run();
+        write.run();
+        assertThat(fields(story, oldest, "key")).isNotEmpty();
+    }
+}

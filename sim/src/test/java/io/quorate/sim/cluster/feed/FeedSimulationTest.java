@@ -1,0 +1,48 @@
+package io.quorate.sim.cluster.feed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.Soak;
+import io.quorate.core.rule.Rule;
+import io.quorate.sim.KnownSeeds;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class FeedSimulationTest {
+    private static final int SEEDS = Soak.count(1, 3);
+
+    @Test
+    @Tag("fast")
+    @Tag("seeds")
+    void noSeedFindsAnything() {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            assertThat(FeedSimulation.run(seed).violation())
+                    .as("./quorate sim --profile feed --seed %d", seed)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void theSameSeedGivesTheSameTrace() {
+        assertThat(FeedSimulation.run(1).traceHash())
+                .isEqualTo(FeedSimulation.run(1).traceHash());
+    }
+
+    static Stream<Rule> simulated() {
+        return FeedSimulation.RULES.stream()
+                .filter(rule -> !FeedSimulation.UNIT_TESTED.containsKey(rule))
+                .filter(KnownSeeds::isSought);
+    }
+
+    @ParameterizedTest
+    @MethodSource("simulated")
+    @Tag("slow")
+    @Tag("rules")
+    void aDroppedRuleIsCaught(Rule rule) {
+        KnownSeeds.assertCaught("feed", rule, FeedSimulation::run, FeedSimulation::runWithout);
+    }
+}
