@@ -1,7 +1,6 @@
 package io.quorate.cli;
 
 import io.quorate.cli.certs.CertsCommand;
-import io.quorate.cli.changes.ChangesCommand;
 import io.quorate.cli.dev.DevCommand;
 import java.util.Arrays;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-package io.quorate.cli.changes;
+package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;

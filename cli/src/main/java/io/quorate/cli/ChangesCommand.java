@@ -1,6 +1,5 @@
-package io.quorate.cli.changes;
+package io.quorate.cli;
 
-import io.quorate.cli.AskedNode;
 import io.quorate.server.authority.WholeFile;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
@@ -30,7 +29,7 @@ import picocli.CommandLine.Parameters;
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
-public final class ChangesCommand implements Callable<Integer> {
+final class ChangesCommand implements Callable<Integer> {
     private static final int BLOCK_MILLIS = 5_000;
 
     /// Longer than a wait for events, and than a node takes to name a partition that stalls.
