@@ -99,6 +99,7 @@ final class MetadataJudge {
             }
             case Change.SeatFilled fill -> filled(fill, before, after);
             case Change.LeaderlessPlaced _,
+                    Change.FeedReleased _,
                     Change.OfMoves _,
                     Change.OfLayout _,
                     Change.TableOccupied _,
