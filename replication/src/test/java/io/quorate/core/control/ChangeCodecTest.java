@@ -60,6 +60,7 @@ class ChangeCodecTest {
                 new Change.TableOccupied("t", 99),
                 new Change.TableClosed("t", 99, 63),
                 new Change.TableClosed("t", 99, 63, 1_800_000_000_000L),
+                new Change.FeedReleased("t", 2, 1_800_000_000_000L),
                 new Change.LearnerAdded(PARTITION, node(3)),
                 new Change.LearnerDropped(PARTITION),
                 new Change.FollowersSet(PARTITION, List.of(new NodeId(4), new NodeId(5))),
