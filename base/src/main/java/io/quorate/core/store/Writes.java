@@ -189,7 +189,7 @@ final class Writes {
     }
 
     private static long bytesOf(RowKey key) {
-        return CHANGE_BYTES + Math.max(0, key.bytes().length - USUAL_KEY_BYTES);
+        return (long) CHANGE_BYTES + Math.max(0, key.bytes().length - USUAL_KEY_BYTES);
     }
 
     /// Counts the event that a key will get in a change feed. Throws as [#put].

@@ -22,7 +22,7 @@ final class Feed {
     }
 
     void write(AnyNode client) throws IOException {
-        List<String> lines = check.write(random);
+        List<String> lines = check.write(random::nextInt);
         List<@Nullable Object> replies =
                 client.attempt(lines.stream().map(line -> line.split(" ", -1)).toList());
         if (replies.stream().noneMatch(AnyNode::isPassing)

@@ -155,10 +155,10 @@ class ChangeCodecTest {
         Samples.cluster(3, 4).encode(sink);
         byte[] bytes = sink.toByteArray();
         assertThat(Metadata.decode(new ByteSource(bytes))).isEqualTo(Samples.cluster(3, 4));
-        bytes[0] = 6;
+        bytes[0] = 7;
         assertThatThrownBy(() -> Metadata.decode(new ByteSource(bytes)))
                 .isInstanceOf(MalformedException.class)
-                .hasMessageContaining("version 6");
+                .hasMessageContaining("version 7");
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.quorate.core.table.ReadLevel;
 import io.quorate.core.table.Replication;
 import io.quorate.core.table.Spreading;
 import io.quorate.core.table.Table;
+import io.quorate.core.table.TableOptions;
 import io.quorate.core.table.Zones;
 import io.quorate.core.time.HybridTime;
 import io.quorate.core.wire.ByteSink;
@@ -57,7 +58,38 @@ final class MetadataStorm {
 
     /// @param counts receives the number of changes of each kind that were made and refused
     static Optional<String> run(long seed, Rules rules, Map<String, Integer> counts) {
-        return new MetadataStorm(seed, rules, counts).run().or(() -> new MetadataStorm(seed, rules, counts).runWhole());
+        return new MetadataStorm(seed, rules, counts)
+                .run()
+                .or(() -> new MetadataStorm(seed, rules, counts).runWhole())
+                .or(() -> new MetadataStorm(seed, rules, counts).runFeed());
+    }
+
+    /// Relocates a table with a change feed, and releases the placement that it has left, twice.
+    private Optional<String> runFeed() {
+        apply(formed(FeatureLevel.FEEDS));
+
+        Table table = TableOptions.created("fed", List.of("changes=1h"));
+        Table moved = table.with(Division.ONE);
+        apply(new Change.TableCreated(table, metadata.index(), random.nextLong()));
+        close(table);
+        apply(new Change.PlacementAdded(moved.placement(), List.of(ReplicaSet.of(List.of(node())))));
+        apply(new Change.TableAltered(moved, version(table.name()), random.nextLong()));
+        close(table);
+        for (int i = 0; i < 4; i++) apply(new Change.FeedReleased(table.name(), 1, 1 + random.nextInt(2)));
+        return judge.verdict();
+    }
+
+    /// Gives all partitions leaders, and closes a step of a table's change there.
+    private void close(Table table) {
+        for (Placement placement : metadata.placements().byId().values()) {
+            for (int i = 0; i < placement.partitions().size(); i++) {
+                PartitionState state = placement.partitions().get(i);
+                var leader = new ProcessId(state.current().nodes().getFirst(), FeatureLevel.FEEDS);
+                apply(new Change.EpochGiven(
+                        new PartitionId(placement.id(), i), state.epoch() + 1, leader, state.current()));
+            }
+        }
+        for (int i = 0; i < PARTITIONS; i++) apply(new Change.TableClosed(table.name(), version(table.name()), i, 1));
     }
 
     /// Changes the layout of a cluster that has begun whole, and sends each change twice.

@@ -30,7 +30,7 @@ final class Changes implements Workload {
 
     @Override
     public void step(Session session) throws IOException {
-        session.askAll(check.write(ThreadLocalRandom.current()).stream()
+        session.askAll(check.write(ThreadLocalRandom.current()::nextInt).stream()
                 .map(Changes::words)
                 .toList());
         if (!reading.tryLock()) return;

@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.ToIntFunction;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,6 +30,16 @@ public final class FeedCheck {
         /// @return the reply as RESP2 has it: lists, texts and numbers
         @Nullable
         Object ask(long database, String request) throws E;
+    }
+
+    /// The caller's source of chance.
+    public interface Dice {
+        /// A number from `first` up to, but not including, `end`.
+        int between(int first, int end);
+
+        default int any() {
+            return between(Integer.MIN_VALUE, Integer.MAX_VALUE);
+        }
     }
 
     /// A promise of the feed is broken.
@@ -102,38 +111,38 @@ public final class FeedCheck {
     }
 
     /// A pipeline for the first database. It may fail, or be sent twice.
-    public List<String> write(RandomGenerator random) {
-        int amount = random.nextInt(1, 100);
-        return switch (random.nextInt(4)) {
+    public List<String> write(Dice random) {
+        int amount = random.between(1, 100);
+        return switch (random.between(0, 4)) {
             case 0 ->
                 List.of(
                         "MULTI",
-                        "DECRBY " + account(random.nextInt()) + " " + amount,
-                        "INCRBY " + account(random.nextInt()) + " " + amount,
-                        "INCR " + counter(random.nextInt()),
+                        "DECRBY " + account(random.any()) + " " + amount,
+                        "INCRBY " + account(random.any()) + " " + amount,
+                        "INCR " + counter(random.any()),
                         "EXEC");
             case 1 ->
-                IntStream.range(0, random.nextInt(1, 12))
-                        .mapToObj(_ -> "INCR " + counter(random.nextInt()))
+                IntStream.range(0, random.between(1, 12))
+                        .mapToObj(_ -> "INCR " + counter(random.any()))
                         .toList();
             default -> List.of(change(random));
         };
     }
 
     /// A change of a value, for any database.
-    public String change(RandomGenerator random) {
-        int number = random.nextInt(VALUES);
+    public String change(Dice random) {
+        int number = random.between(0, VALUES);
         String key = value(number);
-        int count = random.nextInt(8) == 0 ? MANY : random.nextInt(1, 4);
-        int first = random.nextInt(MANY);
-        boolean adds = random.nextInt(3) > 0;
-        int mark = random.nextInt(1_000);
+        int count = random.between(0, 8) == 0 ? MANY : random.between(1, 4);
+        int first = random.between(0, MANY);
+        boolean adds = random.between(0, 3) > 0;
+        int mark = random.between(0, 1_000);
         IntFunction<String> name = i -> " e" + (first + i);
         Function<IntFunction<String>, String> each =
                 part -> IntStream.range(0, count).mapToObj(part).collect(Collectors.joining());
-        int choice = random.nextInt(30);
+        int choice = random.between(0, 30);
         if (choice == 0) return "DEL " + key;
-        if (choice == 1) return "PEXPIRE " + key + " " + (adds ? 100_000_000_000L : random.nextInt(1, 200));
+        if (choice == 1) return "PEXPIRE " + key + " " + (adds ? 100_000_000_000L : random.between(1, 200));
         if (choice == 2) return "COPY " + key + " " + value((number + TYPES.size()) % VALUES) + " REPLACE";
         return switch (TYPES.get(number % TYPES.size())) {
             case "hash" ->

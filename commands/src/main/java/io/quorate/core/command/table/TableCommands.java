@@ -233,6 +233,8 @@ public final class TableCommands {
                         .does(this::create))
                 .subcommand(named("alter", -4, "Changes options of a table, which keeps its keys.")
                         .flags(ADMIN, NO_MULTI)
+                        .complexity(
+                                "O(P) where P is the number of partitions, and O(N) in the number of keys if they have to move")
                         .syntax("name option=value [option=value ...]")
                         .reach(Reach.tableAt(2, Reach.Need.WRITE))
                         .does(this::alter))

@@ -2,6 +2,7 @@ package io.quorate.examples.dailyreport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.client.ChangeQuery;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Request;
 import io.quorate.server.QuorateCluster;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -40,9 +42,12 @@ class LiveReportTest {
                 client.tables().create("orders", "changes=1h").orThrow();
                 change(client);
                 String checkpoint = folder.resolve("checkpoint").toString();
+                client.tables()
+                        .create(LiveReport.TABLE, "partition=one", "changes=1h")
+                        .orThrow();
                 Process driver = driver("--live", checkpoint, address);
-                try {
-                    while (report(client, LiveReport.TABLE).isEmpty()) {
+                try (var written = client.changes(ChangeQuery.of(LiveReport.TABLE))) {
+                    while (written.poll(Duration.ofSeconds(1)).events().isEmpty()) {
                         assertThat(driver.isAlive())
                                 .as(Files.readString(folder.resolve("driver.log")))
                                 .isTrue();

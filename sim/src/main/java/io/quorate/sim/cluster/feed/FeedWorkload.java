@@ -107,9 +107,9 @@ public final class FeedWorkload implements ClusterWorkload {
 
     private void write(Runnable done) {
         FeedCheck check = checks.getFirst();
-        if (chance.oneIn(4)) pipelines.sendIn(DATABASE, List.of(check.change(random)), _ -> done.run());
+        if (chance.oneIn(4)) pipelines.sendIn(DATABASE, List.of(check.change(random::nextInt)), _ -> done.run());
         else if (chance.oneIn(4)) pipelines.send(lateKey(check), _ -> done.run());
-        else pipelines.send(check.write(random), _ -> done.run());
+        else pipelines.send(check.write(random::nextInt), _ -> done.run());
     }
 
     /// A script finds its second counter only when it runs, after its first holds.
@@ -126,7 +126,7 @@ public final class FeedWorkload implements ClusterWorkload {
                 DATABASE,
                 chance.oneIn(2)
                         ? List.of("FLUSHDB")
-                        : List.of("MULTI", "FLUSHDB", checks.getFirst().change(random), "EXEC"),
+                        : List.of("MULTI", "FLUSHDB", checks.getFirst().change(random::nextInt), "EXEC"),
                 _ -> done.run());
     }
 
