@@ -133,7 +133,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B of free disk"
-          description: Grow the volume. A full disk refuses all writes, also deletions.
+          description: Grow the volume. A node with a full disk refuses writes, and keeps a reserve for deletions.
       - alert: QuorateBackupOverdue
         expr: max by (job) (quorate_backup_overdue) == 1
         for: 1m

@@ -158,10 +158,10 @@ final class NodeCommand implements Runnable {
         @Option(
                 names = "--force",
                 description = "The node is lost for good: remove it at once, and rebuild partitions that have no"
-                        + " majority without it from their best surviving copy. Prints what may be lost.")
+                        + " majority without it from their best surviving replica. Prints what may be lost.")
         private boolean isForced;
 
-        @Option(names = "--yes", description = "Do not ask, even if data or copies are lost.")
+        @Option(names = "--yes", description = "Do not ask, even if data or replicas are lost.")
         private boolean isSure;
 
         /// True if the user at the terminal does not want to give a node up.

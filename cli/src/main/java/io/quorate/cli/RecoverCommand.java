@@ -48,7 +48,7 @@ final class RecoverCommand implements Callable<Integer> {
             return isDryRun ? 0 : 1;
         }
         String quorate = CommandName.typed();
-        out.println("recovered as cluster " + Long.toHexString(cluster.getAsLong()) + ", with one copy of the data");
+        out.println("recovered as cluster " + Long.toHexString(cluster.getAsLong()) + ", with one replica of the data");
         out.println("next: start the node on " + data + " as before; start new nodes with empty folders and --join;"
                 + " run `" + quorate + " node add NAME` for each");
         return 0;

@@ -98,7 +98,7 @@ class OutageClusterTest {
                     .isBetween(manifest.applied().keyCount() + 1, 2L * KEYS);
 
             assertThat(ask(cluster, "NODE REPLACE n3 n4 FORCE").toString())
-                    .containsPattern("table lone: \\d+ of 64 partitions have no copy left")
+                    .containsPattern("table lone: \\d+ of 64 partitions have no replica left")
                     .containsPattern("table two: \\d+ of 64 partitions are rebuilt");
             await(cluster, "NODE REPORT", OutageClusterTest::isInPlace);
             assertThat(count(cluster, "two")).isEqualTo(KEYS);

@@ -105,7 +105,7 @@ public record RegionExplanation(Table table, Geography geography) {
         boolean isAll = any(part ->
                 Stream.concat(part.voters().stream(), part.followers().stream()).allMatch(region::equals));
         return isAll
-                ? "if it is for good, keys are lost with all their copies"
+                ? "if it is for good, keys are lost with all their replicas"
                 : "if it is for good, the newest acknowledged writes may be lost";
     }
 

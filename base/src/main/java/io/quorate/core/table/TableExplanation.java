@@ -118,7 +118,7 @@ public final class TableExplanation {
     private String crash() {
         int replicas = setting.replicaCount(table.placement());
         if (replicas == 1) {
-            return "its keys are not served until it is back, and are lost with its disk: there is one copy.";
+            return "its keys are not served until it is back, and are lost with its disk: there is one replica.";
         }
         if (replicas == 2 && !isLeaderEnough()) {
             return "nothing acknowledged is lost; its keys are not served until it is back, since a majority of two"
@@ -204,7 +204,7 @@ public final class TableExplanation {
                         ? "nothing acknowledged is lost."
                         : "the last second of acknowledged writes may be lost."));
         lines.add(
-                "The disk is lost: all keys are lost. There is one copy, whatever n and zones are: make backups, or run"
+                "The disk is lost: all keys are lost. There is one replica, whatever n and zones are: make backups, or run"
                         + " a cluster.");
     }
 }

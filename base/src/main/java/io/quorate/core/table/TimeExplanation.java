@@ -31,7 +31,7 @@ final class TimeExplanation {
     List<String> wrongClock() {
         String head = "A clock is wrong";
         String reads = head + ": " + reads();
-        String deadlines = head + ", deadlines: keys" + (table.once().isOff() ? "" : " and tokens of ONCE")
+        String deadlines = head + ", TTLs: keys" + (table.once().isOff() ? "" : " and tokens of ONCE")
                 + " expire by the hybrid clock, so early if "
                 + (isCluster
                         ? "most wall clocks jump ahead, and late if they fall"
@@ -55,7 +55,7 @@ final class TimeExplanation {
 
     private String order() {
         return (isCluster ? "the writes of a partition" : "writes")
-                + " are ordered by log offset. The hybrid clock only stamps them, for deadlines and watermarks; nothing"
+                + " are ordered by log offset. The hybrid clock only stamps them, for TTLs and watermarks; nothing"
                 + " is ordered by now().";
     }
 

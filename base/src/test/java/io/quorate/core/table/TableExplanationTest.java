@@ -124,7 +124,7 @@ class TableExplanationTest {
     @Test
     void aSingleNodeSaysThatThereIsOneCopy() {
         assertThat(explained(TableSetting.SINGLE_NODE))
-                .contains("There is one copy")
+                .contains("There is one replica")
                 .doesNotContain("majority");
     }
 

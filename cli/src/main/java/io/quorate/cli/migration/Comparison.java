@@ -138,7 +138,7 @@ final class Comparison {
                 Objects.requireNonNull(present).doubt(database, key);
                 continue;
             }
-            String how = isEqual ? "has another deadline here" : "has another value here";
+            String how = isEqual ? "has another expiry time here" : "has another value here";
             differs(database, key, here.get(2 * i) == null ? "is missing here" : how);
             if (isLarge && source.ask("MEMORY", "USAGE", key) instanceof Long bytes && bytes > Doubts.VALUE_BYTES_MAX)
                 Objects.requireNonNull(present).doubtAll();

@@ -62,7 +62,7 @@ final class Expiry {
     long receive() throws IOException {
         long told = knowsDeadlines ? 0 : millis(source.receive());
         if (!(source.receive() instanceof Long number))
-            throw new MigrationException("the source does not return deadlines");
+            throw new MigrationException("the source does not return expiry times");
         return number < 0 ? number : told + number + targetAheadMillis;
     }
 

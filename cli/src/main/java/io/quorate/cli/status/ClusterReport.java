@@ -238,7 +238,7 @@ public record ClusterReport(
                 .count();
         int after = (int) Math.min(copies, left);
         if ((after - 1) / 2 == (copies - 1) / 2) return Optional.empty();
-        return Optional.of("data has " + after + " copies instead of " + copies + ", and survives the loss of "
+        return Optional.of("data has " + after + " replicas instead of " + copies + ", and survives the loss of "
                 + (after - 1) / 2 + " nodes instead of " + (copies - 1) / 2);
     }
 

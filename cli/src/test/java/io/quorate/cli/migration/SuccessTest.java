@@ -206,7 +206,7 @@ class SuccessTest {
             assertThat(ask(port, "GET foreign")).isEqualTo("1");
             assertThat(end(importing(source), 0)).contains("4 samples are equal");
             source.run("PEXPIREAT", "hot:set", Contents.DEADLINE);
-            assertThat(end(importing(source), 1)).contains("without deadlines", "(hot:set)");
+            assertThat(end(importing(source), 1)).contains("without TTLs", "(hot:set)");
         }
     }
 

@@ -56,7 +56,7 @@ class LossWithoutTest {
     @Test
     void threeNodesSurviveOneFailureAndTwoNone() {
         assertThat(cluster("n1", "n2", "n3").lossWithout("n3"))
-                .contains("data has 2 copies instead of 3, and survives the loss of 0 nodes instead of 1");
+                .contains("data has 2 replicas instead of 3, and survives the loss of 0 nodes instead of 1");
     }
 
     @Test

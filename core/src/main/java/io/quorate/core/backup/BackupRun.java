@@ -194,7 +194,7 @@ final class BackupRun {
         if (unreadable.isEmpty()
                 && stalledNanos > VIEW_LOST_NANOS
                 && needed.stream().anyMatch(part -> part.cut != 0 && !part.isOpen)) {
-            cutAnew("the copies keep losing their views; see quorate status, and try again");
+            cutAnew("the replicas keep losing their views; see quorate status, and try again");
             return;
         }
         goOn();
@@ -283,7 +283,7 @@ final class BackupRun {
     private String whatIsMissing(List<Part> needed, long waitedNanos) {
         Part first = needed.stream().filter(part -> !part.isOpen).findFirst().orElse(needed.getFirst());
         String asked = Optional.ofNullable(first.from).map(cluster::name).orElse("no node is known to have one");
-        return "no copy of " + first.area.name() + " could be read for " + waitedNanos / 1_000_000_000
+        return "no replica of " + first.area.name() + " could be read for " + waitedNanos / 1_000_000_000
                 + " s (asked last: " + asked + "); "
                 + cluster.outage()
                         .map(why -> why + ". BACKUP folder PARTIAL leaves out what cannot be read")

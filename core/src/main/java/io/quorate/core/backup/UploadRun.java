@@ -329,7 +329,7 @@ public final class UploadRun {
             NodeId node = part.failures.firstKey();
             return cluster.name(node) + " cannot send " + part.area.name() + ": " + part.failures.get(node);
         }
-        return "no copy of " + part.area.name() + " was sent; "
+        return "no replica of " + part.area.name() + " was sent; "
                 + cluster.outage()
                         .map(why -> why + ". BACKUP with PARTIAL leaves out what cannot be read")
                         .orElse("see quorate status: nodes of older releases send nothing");

@@ -99,7 +99,7 @@ final class UploadTasks {
     private void look(Task task, Job job) {
         OrderedStore.View view = views.of(job.asker, task);
         if (job.upload != null) {
-            if (!job.upload.view().equals(view)) end(job, new UploadMessage.Failed(task, "its copy has changed"));
+            if (!job.upload.view().equals(view)) end(job, new UploadMessage.Failed(task, "its replica has changed"));
             return;
         }
         if (view == null

@@ -69,8 +69,8 @@ final class BulkCommands {
                 .subcommand(reading("bulk|plan", -2)
                         .complexity("O(N) where N is the number of partitions")
                         .summary("Returns the partitions that have the keys of a table or a pattern, each with its"
-                                + " slots, its copies and a token. Pages of that token show every write that was"
-                                + " acknowledged before; with `EVENTUAL` any copy answers at once."
+                                + " slots, its replicas and a token. Pages of that token show every write that was"
+                                + " acknowledged before; with `EVENTUAL` any replica answers at once."
                                 + " With `SNAPSHOT` they show one moment of the whole cluster; with `ASOF`, that of an"
                                 + " earlier plan.")
                         .syntax("[TABLE name] [MATCH pattern] [RANGE min max] [EVENTUAL | SNAPSHOT | ASOF token]")

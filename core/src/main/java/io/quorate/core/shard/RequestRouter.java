@@ -41,7 +41,7 @@ record RequestRouter(
         Run local,
         Run distributed) {
     private static final Reply ANOTHER_EPOCH =
-            Reply.error("TRYAGAIN another reign has begun since this was asked: nothing was done");
+            Reply.error("TRYAGAIN another epoch has begun since this was asked: nothing was done");
     private static final Reply MOVED = Reply.error("TRYAGAIN the keys have moved to another table: nothing was done");
 
     private static final Reply WATCH_LOST = Reply.error("TRYAGAIN the watched keys have moved: nothing was done");

@@ -54,6 +54,6 @@ class UploadTasksTest {
 
         view = new SlowView();
         due.removeLast().run();
-        assertThat(said).containsExactly(new UploadMessage.Failed(task, "its copy has changed"));
+        assertThat(said).containsExactly(new UploadMessage.Failed(task, "its replica has changed"));
     }
 }

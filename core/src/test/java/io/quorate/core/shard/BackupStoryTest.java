@@ -269,6 +269,6 @@ class BackupStoryTest {
         cluster.rest(Duration.ofSeconds(3));
         assertThat(outcomes).hasSize(1);
         assertThat(((OrderedStore.Outcome.Failed) outcomes.getFirst()).message())
-                .startsWith("no copy of slots 0 to 8191 could be read for 60 s (asked last: n");
+                .startsWith("no replica of slots 0 to 8191 could be read for 60 s (asked last: n");
     }
 }

@@ -72,7 +72,7 @@ public record Alarms(Metadata metadata, ToLongFunction<NodeId> silentNanos, long
                             : " and --region"));
         if (!metadata.leaderless().await(node)) return Optional.empty();
         return Optional.of(
-                " is dead, and may have the only copy of leaderless writes, so their tombstones and watermarks"
+                " is dead, and may have the only replica of leaderless writes, so their tombstones and watermarks"
                         + " wait: start it, or give them up with `quorate node remove`");
     }
 }

@@ -16,11 +16,11 @@ import java.util.function.Predicate;
 public final class LossForecast {
     /// The fate of a table's keys in one partition.
     private enum Fate {
-        GONE("have no copy left, and lose all their keys"),
+        GONE("have no replica left, and lose all their keys"),
         FOLLOWED(
-                "are rebuilt from copies without a vote, which may lack any writes and hold half a transaction (a backup has one moment)"),
-        BEHIND("may lose acknowledged writes that the surviving copies had not received"),
-        WHOLE("are rebuilt from surviving copies that have every acknowledged write");
+                "are rebuilt from replicas without a vote, which may lack any writes and hold half a transaction (a backup has one moment)"),
+        BEHIND("may lose acknowledged writes that the surviving replicas had not received"),
+        WHOLE("are rebuilt from surviving replicas that have every acknowledged write");
 
         final String words;
 

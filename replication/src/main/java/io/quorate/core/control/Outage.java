@@ -99,7 +99,7 @@ public record Outage(Metadata metadata, Predicate<NodeId> isAlive) {
         SortedSet<NodeId> silent = silent(out);
         if (silent.isEmpty()) return Optional.of("partitions of " + tables(out) + " are being rebuilt");
         return Optional.of(
-                "too few copies of " + tables(out) + " are left without " + names(silent) + ". " + waysOut(silent));
+                "too few replicas of " + tables(out) + " are left without " + names(silent) + ". " + waysOut(silent));
     }
 
     /// The steps that end an outage.
@@ -115,7 +115,7 @@ public record Outage(Metadata metadata, Predicate<NodeId> isAlive) {
         String commands = sortedNames(silent).stream()
                 .map(name -> "`quorate node remove " + name + " --force`")
                 .collect(Collectors.joining(" and "));
-        return start + "rebuild from the surviving copies with " + commands + " (`node replace` takes --force, too),"
+        return start + "rebuild from the surviving replicas with " + commands + " (`node replace` takes --force, too),"
                 + " or drop a table with TABLE DROP name FORCE";
     }
 

@@ -101,7 +101,7 @@ public record PartitionState(
         unless(hasLostMajority(members), "the partition can still have a majority");
         NodeId to = rebuilt.leader().node();
         List<NodeId> survivors = rules.hold(Rule.REBUILD_HEARS_ALL_SURVIVORS) ? survivors(members) : List.of();
-        unless(survivors.isEmpty() || survivors.contains(to), "node " + to + " has no copy, but others have");
+        unless(survivors.isEmpty() || survivors.contains(to), "node " + to + " has no replica, but others have");
         ReplicaSet set = ReplicaSet.of(survivors.isEmpty() ? List.of(to) : survivors);
         return new PartitionState(
                 generation,

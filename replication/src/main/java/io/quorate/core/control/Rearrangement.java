@@ -282,7 +282,7 @@ public sealed interface Rearrangement {
                         .orElse("")
                 + copies(after).orElse(""));
         List<String> losses = LossForecast.of(metadata, others::contains);
-        lines.addAll(losses.isEmpty() ? List.of("no table loses its majority or its only copy") : losses);
+        lines.addAll(losses.isEmpty() ? List.of("no table loses its majority or its only replica") : losses);
         if (!losses.isEmpty() && metadata.level() >= FeatureLevel.TRANSACTIONS) {
             lines.add(
                     "transactions over several partitions that were under way may be in doubt: TRANSACTIONS lists them");
@@ -334,7 +334,7 @@ public sealed interface Rearrangement {
             int copies = ring.replicaCount(wanted);
             if (copies >= wanted.n() || !after.tables().use(wanted)) continue;
             int mayFail = copies - (copies / 2 + 1);
-            fewer.add("tables with n=" + wanted.n() + " then have " + copies + (copies == 1 ? " copy" : " copies")
+            fewer.add("tables with n=" + wanted.n() + " then have " + copies + (copies == 1 ? " replica" : " replicas")
                     + ", of which " + (mayFail == 0 ? "none" : mayFail) + " may fail");
         }
         return fewer.isEmpty() ? Optional.empty() : Optional.of("; " + String.join("; ", fewer));
@@ -378,7 +378,7 @@ public sealed interface Rearrangement {
         Metadata metadata = outage.metadata();
         List<String> losses =
                 LossForecast.of(metadata, node -> metadata.members().isPresent(node) && !silent.contains(node));
-        throw new RefusedException("too few copies of " + outage.tables(stuck) + " are left, because "
+        throw new RefusedException("too few replicas of " + outage.tables(stuck) + " are left, because "
                 + areSilent(outage, silent) + ". " + outage.waysOut(silent)
                 + (losses.isEmpty() ? "" : ". Without " + outage.names(silent) + ", " + String.join("; ", losses)));
     }

@@ -89,7 +89,7 @@ record CatchUp(ProcessId self, Replicas replicas, ClusterSight sight, Predicate<
         long shortCount = shortCount(metadata);
         return shortCount == 0 || !patience.lasts(nowNanos, isReceiving(metadata))
                 ? Optional.empty()
-                : Optional.of("partitions short of copies: " + shortCount);
+                : Optional.of("partitions short of replicas: " + shortCount);
     }
 
     /// True if a short partition of any shard has its learner here. Others may wait for their turn behind it.

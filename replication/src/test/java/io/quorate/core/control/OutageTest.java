@@ -76,19 +76,20 @@ class OutageTest {
         Metadata metadata =
                 cluster(replicas(1, 5), table("a", "n=2"), table("b", "n=2", "ack=leader", "read=eventual"));
         assertThat(words(metadata, new Rearrangement.Remove("n5"), 5))
-                .startsWith("refused: too few copies of tables a, b are left, because n5 does not answer")
+                .startsWith("refused: too few replicas of tables a, b are left, because n5 does not answer")
                 .contains("`quorate node remove n5 --force`", "TABLE DROP name FORCE")
-                .contains("table a: 1 of 1 partitions are rebuilt from surviving copies that have every")
+                .contains("table a: 1 of 1 partitions are rebuilt from surviving replicas that have every")
                 .contains("table b: 1 of 1 partitions may lose acknowledged writes");
         Metadata leaving = apply(metadata, new Change.Leaving(node(5)));
-        assertThat(words(leaving, new Rearrangement.Remove("n5"), 5)).startsWith("refused: too few copies");
+        assertThat(words(leaving, new Rearrangement.Remove("n5"), 5)).startsWith("refused: too few replicas");
     }
 
     @Test
     void theOnlyCopyOfATableWithoutLeadersIsGivenUpOnlyByForce() {
         Metadata metadata = cluster(replicas(5), table("q", "replication=quorum", "n=1", "r=1", "w=1"));
-        assertThat(words(metadata, new Rearrangement.Remove("n5"), 5)).startsWith("refused: too few copies of table q");
-        assertThat(words(metadata, giveUp("n5"), 5)).contains("table q: 1 of 1 partitions have no copy left");
+        assertThat(words(metadata, new Rearrangement.Remove("n5"), 5))
+                .startsWith("refused: too few replicas of table q");
+        assertThat(words(metadata, giveUp("n5"), 5)).contains("table q: 1 of 1 partitions have no replica left");
     }
 
     @Test
@@ -129,7 +130,7 @@ class OutageTest {
         assertThat(words(metadata, giveUp("n5"), 4, 5)).contains("table a: 1 of 1 partitions may lose acknowledged");
         metadata = apply(metadata, new Change.Removed(node(5)));
         assertThat(refusal(metadata, new Change.Rebuilt(PARTITION, 1, process(2))))
-                .contains("has no copy");
+                .contains("has no replica");
         metadata = apply(metadata, rebuilt);
         assertThat(metadata.level()).isEqualTo(FeatureLevel.OUTAGES);
         PartitionState state = metadata.placements().find(PARTITION).orElseThrow();

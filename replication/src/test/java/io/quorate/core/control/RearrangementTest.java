@@ -48,7 +48,7 @@ class RearrangementTest {
                         + " table default. Start n3.")
                 .contains("`quorate node remove n3 --force`");
         assertThat(refusal(judge(withSpare, new Rearrangement.Replace("n3", "n4"), 2, 3)))
-                .startsWith("too few copies of table default are left, because n2, n3 do not answer")
+                .startsWith("too few replicas of table default are left, because n2, n3 do not answer")
                 .contains("`quorate recover FOLDER`");
         assertThat(refusal(judge(withSpare, new Rearrangement.Replace("n3", "n4"), 4)))
                 .isEqualTo("n4 does not answer: start it first");
@@ -60,7 +60,7 @@ class RearrangementTest {
     void fewerMembersThanCopiesAreWantedIsSaid() {
         Answer answer = judge(three, new Rearrangement.Remove("n3"));
         assertThat(((Answer.Make) answer).words())
-                .isEqualTo("n3 leaves, its replicas move to the others; tables with n=3 then have 2 copies, of which"
+                .isEqualTo("n3 leaves, its replicas move to the others; tables with n=3 then have 2 replicas, of which"
                         + " none may fail");
         Metadata leaving = apply(three, made(answer));
         assertThat(judge(leaving, new Rearrangement.Remove("n3"))).isEqualTo(new Answer.Begun("n3 leaves"));

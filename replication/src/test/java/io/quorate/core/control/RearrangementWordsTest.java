@@ -37,11 +37,11 @@ class RearrangementWordsTest {
         String leaves = "n2 leaves, its replicas move to the others";
         assertThat(words(cluster(4, 3), new Rearrangement.Remove("n2"))).isEqualTo(leaves);
         assertThat(words(cluster(2, 3), new Rearrangement.Remove("n2")))
-                .isEqualTo(leaves + "; tables with n=3 then have 1 copy, of which none may fail");
+                .isEqualTo(leaves + "; tables with n=3 then have 1 replica, of which none may fail");
         assertThat(words(cluster(5, 5), new Rearrangement.Remove("n2")))
-                .isEqualTo(leaves + "; tables with n=5 then have 4 copies, of which 1 may fail");
+                .isEqualTo(leaves + "; tables with n=5 then have 4 replicas, of which 1 may fail");
         assertThat(words(cluster(6, 7), new Rearrangement.Remove("n2")))
-                .isEqualTo(leaves + "; tables with n=7 then have 5 copies, of which 2 may fail");
+                .isEqualTo(leaves + "; tables with n=7 then have 5 replicas, of which 2 may fail");
     }
 
     @Test

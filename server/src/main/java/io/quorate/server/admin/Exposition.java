@@ -226,10 +226,7 @@ public final class Exposition {
                 "quorate_keys",
                 "Keys of which this node has a replica, including expired ones that are not yet deleted.",
                 rows.keyCount());
-        gauge(
-                "quorate_expiring_keys",
-                "Keys with a deadline, including those that have expired.",
-                rows.expiringCount());
+        gauge("quorate_expiring_keys", "Keys with a TTL, including those that have expired.", rows.expiringCount());
 
         counter("quorate_keyspace_hits", "Lookups of keys that exist.", totals.ofKeyspace(KeyspaceCounts::hits));
         counter(

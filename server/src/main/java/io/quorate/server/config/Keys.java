@@ -61,7 +61,7 @@ public final class Keys {
         """);
     public static final Key<String> JOIN = fixed("join", new Text("addresses, separated by commas"), "", """
         The nodes that form a cluster when first started, this node included: `address` or `address:port` of each \
-        node's peer port, the same list on all nodes. Empty: the node stands alone, or finds its cluster in its \
+        node's peer port, the same list on all nodes. A node that is added later lists running nodes. Empty: the node stands alone, or finds its cluster in its \
         data folder.\
         """);
     public static final Key<Long> EXPECT = fixed("expect", new Count(0, Membership.MEMBERS_MAX), 0L, """

@@ -18,10 +18,12 @@ public final class Manual {
             Generated from the declarations in the code: change those, not this page.
 
             A node reads `--config FILE` first. `--set key=value` and the options of `quorate start` override it.
-            [Operations](../operate/operations.md#configure) describes the file, and how a node divides its memory.
+            [Operations](../operate/operations.md#configure) describes the file, and
+            [Install](../start/install.md#memory-and-open-files) how a node divides its memory.
 
             - *live*: `CONFIG SET` can change the key. The change lasts until the node stops, or for good if
-              `CONFIG REWRITE` writes it to the file.
+              `CONFIG REWRITE` writes it to the file. A cluster itself stores `repair-after`, `gather`, `pipeline-order`,
+              `weight`, `maxmemory` and `maxmemory-policy`, and `requirepass` once it has users, so those changes last.
             - *by memory*: a share of the memory of the machine or the container. `CONFIG GET` shows the value in force;
               `QUORATE_MEMORY` and `QUORATE_HEAP` change the memory.
             - Sizes take `kb`, `mb` and `gb` (powers of 1,024), times `us`, `ms`, `s`, `m` and `h`.

@@ -105,7 +105,7 @@ final class Findings {
     void addTo(Json answer, String self) {
         alarms.forEach((alarm, names) -> {
             // This node's own view has said the same.
-            if (alarm.startsWith("too few copies") && !silent.isEmpty()
+            if (alarm.startsWith("too few replicas") && !silent.isEmpty()
                     || silent.stream().anyMatch(name -> alarm.startsWith(name + " is silent"))) return;
             int colon = alarm.indexOf(": ");
             boolean isShared = names.size() > 1 && names.contains(self);

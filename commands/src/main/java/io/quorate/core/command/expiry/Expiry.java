@@ -29,22 +29,22 @@ public final class Expiry {
     public static List<Command> commands() {
         return List.of(
                 setting("expire")
-                        .summary("Sets the deadline of a key, in seconds from now.")
+                        .summary("Sets the expiry time of a key, in seconds from now.")
                         .syntax("key seconds [NX | XX | GT | LT]")
                         .does(run -> expire(run, Deadlines.Form.SECONDS_FROM_NOW, "expire")),
                 setting("pexpire")
                         .since("2.6.0")
-                        .summary("Sets the deadline of a key, in milliseconds from now.")
+                        .summary("Sets the expiry time of a key, in milliseconds from now.")
                         .syntax("key milliseconds [NX | XX | GT | LT]")
                         .does(run -> expire(run, Deadlines.Form.MILLIS_FROM_NOW, "pexpire")),
                 setting("expireat")
                         .since("1.2.0")
-                        .summary("Sets the deadline of a key, in seconds since 1970.")
+                        .summary("Sets the expiry time of a key, in seconds since 1970.")
                         .syntax("key unix-time-seconds [NX | XX | GT | LT]")
                         .does(run -> expire(run, Deadlines.Form.SECONDS, "expireat")),
                 setting("pexpireat")
                         .since("2.6.0")
-                        .summary("Sets the deadline of a key, in milliseconds since 1970.")
+                        .summary("Sets the expiry time of a key, in milliseconds since 1970.")
                         .syntax("key unix-time-milliseconds [NX | XX | GT | LT]")
                         .does(run -> expire(run, Deadlines.Form.MILLIS, "pexpireat")),
                 asking("ttl")
@@ -60,18 +60,18 @@ public final class Expiry {
                         .does(run -> ask(run, Expiry::remaining)),
                 asking("expiretime")
                         .since("7.0.0")
-                        .summary("Returns the deadline of a key, in seconds since 1970; -1 or -2 as for `TTL`.")
+                        .summary("Returns the expiry time of a key, in seconds since 1970; -1 or -2 as for `TTL`.")
                         .does(run -> ask(run, (head, now) -> seconds(head.deadlineMillis()))),
                 asking("pexpiretime")
                         .since("7.0.0")
-                        .summary("Returns the deadline of a key, in milliseconds since 1970; -1 or -2 as for `TTL`.")
+                        .summary("Returns the expiry time of a key, in milliseconds since 1970; -1 or -2 as for `TTL`.")
                         .does(run -> ask(run, (head, now) -> head.deadlineMillis())),
                 named("persist")
                         .arity(2)
                         .flags(WRITE, FAST)
                         .keys(KeyRange.one(1, RW, UPDATE))
                         .since("2.2.0")
-                        .summary("Removes the deadline of a key.")
+                        .summary("Removes the TTL of a key.")
                         .syntax("key")
                         .does(Expiry::persist));
     }

@@ -42,7 +42,7 @@ public final class FieldAccess {
                         .flags(WRITE, FAST)
                         .keys(new KeyRange(
                                 1, 1, 1, EnumSet.of(RW, ACCESS, UPDATE), "RW and UPDATE because it changes the TTL"))
-                        .summary("Returns the values of fields of a hash, and changes their deadlines.")
+                        .summary("Returns the values of fields of a hash, and changes their expiry times.")
                         .syntax("key [" + TIMES + " | PERSIST] FIELDS numfields field [field ...]")
                         .does(FieldAccess::getAndExpire),
                 named("hsetex")
@@ -50,7 +50,7 @@ public final class FieldAccess {
                         .flags(WRITE, DENYOOM, FAST)
                         .keys(KeyRange.one(1, RW, UPDATE))
                         .summary(
-                                "Sets fields of a hash and their deadline: all of them, or none. `NX` and `XX` are about the key, as in Valkey.")
+                                "Sets fields of a hash and their expiry time: all of them, or none. `NX` and `XX` are about the key, as in Valkey.")
                         .syntax("key [NX | XX] [FNX | FXX] [" + TIMES
                                 + " | KEEPTTL] FIELDS numfields field value [field value ...]")
                         .does(FieldAccess::set));

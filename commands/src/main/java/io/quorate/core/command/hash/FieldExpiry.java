@@ -56,18 +56,18 @@ public final class FieldExpiry {
                         .summary("Returns how many milliseconds fields of a hash have left; -1 or -2 as for `HTTL`.")
                         .does(run -> ask(run, deadline -> deadline - run.nowMillis())),
                 asking("hexpiretime")
-                        .summary("Returns the deadlines of fields of a hash, in seconds since 1970; -1 or -2 as for"
+                        .summary("Returns the expiry times of fields of a hash, in seconds since 1970; -1 or -2 as for"
                                 + " `HTTL`.")
                         .does(run -> ask(run, FieldExpiry::seconds)),
                 asking("hpexpiretime")
-                        .summary("Returns the deadlines of fields of a hash, in milliseconds since 1970; -1 or -2 as"
+                        .summary("Returns the expiry times of fields of a hash, in milliseconds since 1970; -1 or -2 as"
                                 + " for `HTTL`.")
                         .does(run -> ask(run, deadline -> deadline)),
                 named("hpersist")
                         .arity(-5)
                         .flags(WRITE, FAST)
                         .keys(KeyRange.one(1, RW, UPDATE))
-                        .summary("Removes the deadlines of fields of a hash: 1 for each; -1 or -2 as for `HTTL`.")
+                        .summary("Removes the TTLs of fields of a hash: 1 for each; -1 or -2 as for `HTTL`.")
                         .syntax("key FIELDS numfields field [field ...]")
                         .does(FieldExpiry::persist));
     }
@@ -81,7 +81,7 @@ public final class FieldExpiry {
                 .arity(-6)
                 .flags(WRITE, DENYOOM, FAST)
                 .keys(KeyRange.one(1, RW, UPDATE))
-                .summary("Sets the deadline of fields of a hash, " + form + ": 1 for each, 2 if it has come and the"
+                .summary("Sets the expiry time of fields of a hash, " + form + ": 1 for each, 2 if it has come and the"
                         + " field is deleted, 0 if the condition does not hold, -2 if there is no such field.")
                 .syntax("key " + argument + " [NX | XX | GT | LT] FIELDS numfields field [field ...]")
                 .does(run -> expire(run, name, unitMillis, isFromNow));

@@ -100,7 +100,7 @@ public final class Keys {
                         .flags(WRITE)
                         .keys(KeyRange.one(1, RW, ACCESS, DELETE))
                         .keys(KeyRange.one(2, OW, UPDATE))
-                        .summary("Renames a key, which keeps its deadline; replaces any value of the new key.")
+                        .summary("Renames a key, which keeps its TTL; replaces any value of the new key.")
                         .syntax("key newkey")
                         .complexity(RENAME_COST)
                         .does(new Renaming(limits, true)),
@@ -109,7 +109,7 @@ public final class Keys {
                         .flags(WRITE, FAST)
                         .keys(KeyRange.one(1, RW, ACCESS, DELETE))
                         .keys(KeyRange.one(2, OW, INSERT))
-                        .summary("Renames a key, which keeps its deadline, if the new key does not exist.")
+                        .summary("Renames a key, which keeps its TTL, if the new key does not exist.")
                         .syntax("key newkey")
                         .complexity(RENAME_COST)
                         .does(new Renaming(limits, false)),
@@ -120,7 +120,7 @@ public final class Keys {
                         .keys(KeyRange.one(2, OW, UPDATE))
                         .since("6.2.0")
                         .complexity("O(N) where N is the length of the value")
-                        .summary("Copies the value and the deadline of a key to another key.")
+                        .summary("Copies the value and the TTL of a key to another key.")
                         .syntax("source destination [DB destination-db] [REPLACE]")
                         .does(new CopyCommand(limits)),
                 named("move")
@@ -128,7 +128,7 @@ public final class Keys {
                         .flags(WRITE, FAST)
                         .keys(KeyRange.one(1, RW, ACCESS, UPDATE))
                         .complexity("O(1); O(N) where N is the number of elements of a large collection")
-                        .summary("Moves a key, which keeps its deadline, to another database if it does not exist"
+                        .summary("Moves a key, which keeps its TTL, to another database if it does not exist"
                                 + " there.")
                         .syntax("key db")
                         .does(new Moving(limits)));

@@ -64,7 +64,7 @@ public final class ConditionalStrings {
                                 2, 0, 2, EnumSet.of(OW, UPDATE), "", new KeyRange.Search.Counted(1), Optional.empty()))
                         .tips("request_policy:multi_shard", "response_policy:all_succeeded")
                         .complexity("O(N) where N is the number of keys to set")
-                        .summary("Sets several keys to values with one deadline: all of them, or none.")
+                        .summary("Sets several keys to values with one expiry time: all of them, or none.")
                         .syntax("numkeys key value [key value ...] [NX | XX] [EX seconds | PX milliseconds | "
                                 + "EXAT unix-time-seconds | PXAT unix-time-milliseconds | KEEPTTL]")
                         .does(ConditionalStrings::setAll));

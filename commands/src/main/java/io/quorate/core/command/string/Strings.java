@@ -68,7 +68,7 @@ public final class Strings {
                         .flags(WRITE, DENYOOM)
                         .keys(KeyRange.variable(
                                 1, "RW and ACCESS due to the optional `GET` argument", SetOptions::usesOf))
-                        .summary("Sets a key to a value, whatever the key held, and removes its deadline unless told"
+                        .summary("Sets a key to a value, whatever the key held, and removes its TTL unless told"
                                 + " otherwise.")
                         .syntax("key value [NX | XX | IFEQ value | IFNE value | IFDEQ digest | IFDNE digest] [GET] "
                                 + "[EX seconds | PX milliseconds | "
@@ -80,7 +80,7 @@ public final class Strings {
                         .keys(new KeyRange(
                                 1, 1, 1, EnumSet.of(RW, ACCESS, UPDATE), "RW and UPDATE because it changes the TTL"))
                         .since("6.2.0")
-                        .summary("Returns the value of a key and changes its deadline.")
+                        .summary("Returns the value of a key and changes its expiry time.")
                         .syntax("key [EX seconds | PX milliseconds | EXAT unix-time-seconds | "
                                 + "PXAT unix-time-milliseconds | PERSIST]")
                         .does(Strings::getex),

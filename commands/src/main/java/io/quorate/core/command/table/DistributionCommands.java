@@ -62,7 +62,7 @@ record DistributionCommands(Supplier<TableCatalog> catalog, Function<String, Tab
                 TableCommands.named(
                                 "moves",
                                 2,
-                                "Returns the moves of keys and of copies that are under way, with their bytes and the time left.")
+                                "Returns the moves of keys and of replicas that are under way, with their bytes and the time left.")
                         .flags(Command.Flag.ADMIN, Command.Flag.NO_MULTI, Command.Flag.NOSCRIPT)
                         .does(execution -> survey(execution, "", DistributionCommands::moves)));
     }

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotReads implements Prefix {
     private static final Tag<Token> TOKEN = new Tag<>();
     private static final Reply NO_VIEW =
-            Reply.error("TRYAGAIN this copy lacks the snapshot, because it was restarted or"
-                    + " nobody has read it for ten minutes: ask another copy, or plan again");
+            Reply.error("TRYAGAIN this replica lacks the snapshot, because it was restarted or"
+                    + " nobody has read it for ten minutes: ask another replica, or plan again");
     /// Interval at which a request looks for a view that is about to open.
     private static final long COMING_NANOS = 20_000_000;
     /// Interval at which the views of all partitions are kept open for a cut that is being read.

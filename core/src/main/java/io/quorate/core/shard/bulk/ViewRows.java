@@ -105,7 +105,7 @@ final class ViewRows implements RowSource {
                 switch (read) {
                     case OrderedStore.Fetched.Value<Page>(Page page) -> take(page);
                     case OrderedStore.Fetched.Unreadable<Page>(String why) ->
-                        failed.accept("TRYAGAIN this copy cannot read the snapshot: " + why);
+                        failed.accept("TRYAGAIN this replica cannot read the snapshot: " + why);
                 }
             });
         }

@@ -15,7 +15,7 @@ final class LeaderlessLog implements PartitionLog {
     static final long EPOCH = PartitionId.LEADERLESS_EPOCH;
 
     private static final Reply NOT_READY =
-            Reply.error("TRYAGAIN this node's copy of these keys is not ready yet: nothing was done");
+            Reply.error("TRYAGAIN this node's replica of these keys is not ready yet: nothing was done");
 
     private final int partition;
     private final CommitLog log;

@@ -157,7 +157,7 @@ final class Participant {
             throw Refusing.later("the partition pauses for a cut or a move");
         // Only before the first hold: a later step that waited would keep readers waiting, too.
         if (known == null && read.kind() == Hold.Kind.WRITE && partition.brake().isOn())
-            throw Refusing.later("writes wait for a copy of the partition");
+            throw Refusing.later("writes wait for a replica of the partition");
         if (known == null && read.kind() == Hold.Kind.PAUSE) refuseIfStuck(read.patienceMillis() * 500_000L);
         Branch branch = known == null && isFirst ? open(read.header().id(), read.kind()) : known;
         if (branch == null || !isFirst && !branch.grant.equals(read.grant())) throw Refusing.broken();

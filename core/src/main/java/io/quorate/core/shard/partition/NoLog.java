@@ -13,7 +13,7 @@ public record NoLog(@Nullable Reply refusal) implements PartitionLog {
     public static final NoLog WITHOUT_KEYS = new NoLog(null);
     /// The log under partitions that this node has no copy of.
     public static final NoLog ABSENT =
-            new NoLog(Reply.error("CLUSTERDOWN this node has no copy of these slots: nothing was done"));
+            new NoLog(Reply.error("CLUSTERDOWN this node has no replica of these slots: nothing was done"));
 
     @Override
     public long epoch() {

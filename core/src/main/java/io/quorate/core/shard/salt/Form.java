@@ -62,7 +62,7 @@ record Form(Kind kind, int type, int step) {
 
     static Refusal unfit(Table table, String what) {
         return new Refusal("ERR table '" + table.name()
-                + "' has salt, and keeps only counters, sets and hashes without deadlines: " + what
+                + "' has salt, and keeps only counters, sets and hashes without TTLs: " + what
                 + " needs a table without salt");
     }
 

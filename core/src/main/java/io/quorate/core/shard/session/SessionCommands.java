@@ -35,7 +35,7 @@ public final class SessionCommands {
     public static Command prefix() {
         return Prefix.named("after", 2)
                 .categories(Command.Category.CONNECTION)
-                .summary("Adds a session token to the connection's session, and runs a command on a copy that"
+                .summary("Adds a session token to the connection's session, and runs a command on a replica that"
                         + " has all of the session.")
                 .syntax("token command [arg [arg ...]]")
                 .does((LevelCommands.SessionPrefix) words -> TOKEN.of(words[1]));

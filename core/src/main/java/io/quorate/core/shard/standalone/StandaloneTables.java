@@ -509,10 +509,11 @@ public final class StandaloneTables implements TableCatalog {
         if (table.capacity().isBounded()) asked.removeAll(List.of("ack=leader", "read=eventual")); // AS cache
         if (!now.equals(table)) asked.removeAll(TableOptions.of(now));
         if (asked.isEmpty()) return Optional.empty();
-        return Optional.of("a single node has one copy, which is always up to date: of a table's options it has a use"
-                + " for durability, once, max-bytes, evict, changes and partition=range, and keeps n, zones, buckets, split-bytes, salt and read=causal (leave out "
-                + String.join(" ", asked)
-                + ", or run a cluster)");
+        return Optional.of(
+                "a single node has one replica, which is always up to date: of a table's options it has a use"
+                        + " for durability, once, max-bytes, evict, changes and partition=range, and keeps n, zones, buckets, split-bytes, salt and read=causal (leave out "
+                        + String.join(" ", asked)
+                        + ", or run a cluster)");
     }
 
     /// Continues the definition in progress.

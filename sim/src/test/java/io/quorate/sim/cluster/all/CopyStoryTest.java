@@ -185,7 +185,7 @@ class CopyStoryTest {
         Story story = story(Rules.ALL, 3, 1);
         addPartition(story, 1, 2);
         var node = story.node(1).running().node();
-        story.await(() -> node.whyNotCaughtUp().equals(Optional.of("partitions short of copies: 1")));
+        story.await(() -> node.whyNotCaughtUp().equals(Optional.of("partitions short of replicas: 1")));
         assertThat(story.run.await(() -> node.whyNotCaughtUp().isEmpty(), 25 * Story.SECOND))
                 .isFalse();
         assertThat(story.run.await(() -> node.whyNotCaughtUp().isEmpty(), 10 * Story.SECOND))

@@ -91,7 +91,7 @@ class RepairStoryTest {
                 .placements()
                 .forEach((_, state) ->
                         assertThat(state.current().nodes()).hasSize(3).contains(spare));
-        assertThat(story.alarms()).singleElement().asString().contains("only copy of leaderless writes");
+        assertThat(story.alarms()).singleElement().asString().contains("only replica of leaderless writes");
 
         for (int i = 0; i < KEYS; i++) story.ask("AT all DEL lax:old" + i);
         assertThat(Replies.toString(story.askAt(story.node(1), "TABLE DROP lax")))
@@ -133,7 +133,7 @@ class RepairStoryTest {
         story.pass(5 * REPAIR_SECONDS);
         assertThat(story.replicaSets("default")).allMatch(set -> set.size() == 3 && !set.contains(new NodeId(3)));
         assertThat(story.replicaSets("apart")).allMatch(set -> set.size() == 3 && set.contains(new NodeId(3)));
-        assertThat(story.alarms().getFirst()).contains("too few copies of table one", "--force");
+        assertThat(story.alarms().getFirst()).contains("too few replicas of table one", "--force");
     }
 
     @Test
@@ -155,7 +155,7 @@ class RepairStoryTest {
         story.run.fleet().process(successor).orElseThrow().node().health().succeed(new NodeId(3));
         story.pass(150);
         assertThat(story.now().isInvolved(new NodeId(3))).isTrue();
-        assertThat(story.alarms().getFirst()).contains("too few copies of table lone are left without n3-damaged-");
+        assertThat(story.alarms().getFirst()).contains("too few replicas of table lone are left without n3-damaged-");
     }
 
     @Test
