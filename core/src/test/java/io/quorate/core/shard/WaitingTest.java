@@ -154,8 +154,8 @@ class WaitingTest {
                 Node node = withKeys();
                 yield waiting(node, after(node, reason, node.connect().say("KEYS *")));
             }
-            case REPLY -> {
-                var later = new Reply.Later();
+            case REPLY, CHANGES -> {
+                var later = reason == WaitReason.REPLY ? new Reply.Later() : Reply.Later.idle();
                 Node node = Node.serving(
                         Node.CONFIG, Command.named("wait-for-it").arity(1).does(_ -> later));
                 Node.Session client = node.connect().say("WAIT-FOR-IT");

@@ -244,9 +244,7 @@ public final class Connection implements Caller {
 
     /// As [#unansweredCount()], without a blocking command and the requests behind it: they are no load.
     public int busyCount() {
-        return waitsFor == WaitReason.DATA || waitsFor == WaitReason.ELSEWHERE || waitsFor == WaitReason.CHANGES
-                ? heldReplyCount()
-                : unansweredCount();
+        return awaitsWrites() || waitsFor == WaitReason.ELSEWHERE ? heldReplyCount() : unansweredCount();
     }
 
     /// Number of replies that may not leave yet.

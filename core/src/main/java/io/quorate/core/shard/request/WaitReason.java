@@ -24,7 +24,6 @@ public enum WaitReason {
     DATA(false),
     /// Events of a change feed.
     CHANGES(false),
-
     /// The answer of another node to a blocking command. If the keys have no data, the request then waits for [#DATA].
     ELSEWHERE(false),
     /// The answer of another node to a `WATCH`, or to the `EXEC` behind it.
