@@ -40,7 +40,7 @@ enum Storm {
     SESSION,
     TRANSACTIONS,
     MOVES,
-FEED,
+    FEED,
     PROGRAMS,
     CLOCKS,
     OUTAGE,
@@ -94,7 +94,7 @@ FEED,
             case TRANSACTIONS -> TransactionSimulation.run(seed);
             case MOVES -> MoveSimulation.run(seed);
             case FEED -> FeedSimulation.run(seed);
-case PROGRAMS -> ProgramSimulation.run(seed);
+            case PROGRAMS -> ProgramSimulation.run(seed);
             case CLOCKS -> ClockSimulation.run(seed);
             case OUTAGE -> OutageSimulation.run(seed);
             case ADMIN -> AdminSimulation.run(seed);

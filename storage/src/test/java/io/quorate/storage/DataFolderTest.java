@@ -151,10 +151,10 @@ class DataFolderTest {
 
     @Test
     void aNewerVersionIsRefused() throws Exception {
-        Files.writeString(temp.resolve("FORMAT"), "quorate data 10\n");
+        Files.writeString(temp.resolve("FORMAT"), "quorate data 11\n");
 
         refused(
-                "says format 10, and this program knows 3 to 9",
+                "says format 11, and this program knows 3 to 10",
                 "start the version of Quorate that wrote the folder, or a later one");
     }
 
@@ -162,7 +162,7 @@ class DataFolderTest {
     void anOlderVersionIsRefused() throws Exception {
         Files.writeString(temp.resolve("FORMAT"), "quorate data 1\n");
 
-        refused("says format 1, and this program knows 3 to 9", "start the version of Quorate that wrote the folder");
+        refused("says format 1, and this program knows 3 to 10", "start the version of Quorate that wrote the folder");
     }
 
     @Test

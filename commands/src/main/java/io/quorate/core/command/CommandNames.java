@@ -36,8 +36,8 @@ public final class CommandNames {
         zunionstore
         delex delifeq digest hgetdel hgetex hsetex msetex xackdel xdelex
 
-            backup clocks consistency discarded lateness lock locks lost range receipt renew resolve session siblings
-        transactions unlock watermark
+            backup changes clocks consistency discarded lateness lock locks lost range receipt renew resolve session
+        siblings transactions unlock watermark
         """;
 
     /// Containers, each followed by its subcommands and a semicolon.
