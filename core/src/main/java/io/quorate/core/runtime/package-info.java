@@ -5,11 +5,11 @@
 ///
 /// May use `acl`, `backup`, `bulk`, `census`, `clients`, `clocks`, `command`, `command.key`, `command.scatter`,
 /// `commitlog`, `control`, `identity`, `log`, `membership`, `node`, `node.admin`, `node.host`, `node.metadata`,
-/// `node.transport`, `partition`, `publish`, `route`, `rpc`, `rule`, `script`, `shard`, `shard.auth`, `shard.cache`,
-/// `shard.idle`,
-/// `shard.coordinator`, `shard.env`, `shard.forwarding`, `shard.load`, `shard.move`, `shard.partition`,
-/// `shard.readindex`, `shard.replicated`, `shard.request`, `shard.script`, `shard.slots`, `shard.stamp`, `store`,
-/// `table`, `tracking`, `txn`, `users`, `wire`.
+/// `node.transport`, `partition`, `publish`, `quorum`, `route`, `rpc`, `rule`, `script`, `shard`, `shard.auth`,
+/// `shard.cache`, `shard.idle`,
+/// `shard.coordinator`, `shard.env`, `shard.feed`, `shard.forwarding`, `shard.participant`, `shard.load`, `shard.move`,
+/// `shard.partition`, `shard.readindex`, `shard.replicated`, `shard.request`, `shard.script`, `shard.slots`,
+/// `shard.stamp`, `store`, `table`, `tracking`, `txn`, `users`, `wire`.
 @NullMarked
 package io.quorate.core.runtime;
 
