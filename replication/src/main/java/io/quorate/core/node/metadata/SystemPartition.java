@@ -50,6 +50,7 @@ public final class SystemPartition implements HostedReplica, Replica.Listener {
     private final Replica replica;
     private final Election election;
     private final Application application;
+    private final Backlog backlog = new Backlog();
     private final Freshness freshness = new Freshness();
     private Metadata metadata;
     /// The last change that this process has appended as the leader. No decision is made until it was applied or
@@ -140,13 +141,14 @@ public final class SystemPartition implements HostedReplica, Replica.Listener {
         return application.applied() >= appended;
     }
 
-    /// Appends a change, if this process serves as the leader.
+    /// Appends a change, if this process serves as the leader and the [Backlog] admits it.
     public void append(Change change) {
         Reign reign = replica.reign();
-        if (reign == null || !reign.isServing()) return;
+        if (reign == null || !reign.isServing() || !backlog.admits(change, application.applied())) return;
         var sink = new ByteSink(CHANGE_BYTES);
         ChangeCodec.encode(change, sink);
         appended = reign.append(sink.toByteArray(), false, true);
+        backlog.add(change, appended);
     }
 
     /// Changes the voters. If that is refused now, the next decision asks again.
@@ -272,5 +274,6 @@ public final class SystemPartition implements HostedReplica, Replica.Listener {
     @Override
     public void deposed(long epoch) {
         appended = 0;
+        backlog.clear();
     }
 }
