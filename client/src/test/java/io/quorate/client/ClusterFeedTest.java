@@ -3,19 +3,23 @@ package io.quorate.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.TestInstance;
 
 @Tag("slow")
 @NullMarked
-@ExtendWith(Nodes.Shared.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClusterFeedTest extends FeedContract {
-    private final Nodes nodes;
+    /// Not the shared ones, because these tests add users and many tables.
+    private final Nodes nodes = new Nodes();
 
-    ClusterFeedTest(Nodes nodes) {
-        this.nodes = nodes;
+    @AfterAll
+    void stop() throws IOException {
+        nodes.close();
     }
 
     @Override

@@ -41,7 +41,7 @@ final class Nodes implements AutoCloseable {
         }
     }
 
-    private Nodes() {
+    Nodes() {
         try {
             folder = Files.createTempDirectory("quorate-client");
             cluster = QuorateCluster.start(3, folder);

@@ -99,18 +99,18 @@ class StreamingTest {
     @Test
     @Tag("essential")
     void aRepeatedBatchChangesNothing() throws Exception {
-        rig.run("TABLE", "CREATE", "clicks", "partition=one", "changes=1h");
+        rig.run("TABLE", "CREATE", "taps", "partition=one", "changes=1h");
         rig.create("counts");
-        for (String key : List.of("a", "b", "a")) rig.run("INCR", "clicks:" + key);
-        Dataset<Row> counts = feed("clicks")
+        for (String key : List.of("a", "b", "a")) rig.run("INCR", "taps:" + key);
+        Dataset<Row> counts = feed("taps")
                 .load()
-                .selectExpr("substring(key, 8) id")
+                .selectExpr("substring(key, 6) id")
                 .groupBy("id")
                 .count();
 
         finish(into("counts", counts).outputMode("update"));
         forgetCommit(0);
-        rig.run("INCR", "clicks:b");
+        rig.run("INCR", "taps:b");
         finish(into("counts", counts).outputMode("update"));
 
         assertThat(rig.keys("counts:*")).containsExactly("counts:a", "counts:b");
