@@ -90,7 +90,7 @@ class VerifyTest {
             });
 
             assertThat(result.checks())
-                    .hasSize(4)
+                    .hasSize(5)
                     .allMatch(each -> each.finding().verdict() == Finding.Verdict.HOLDS);
             ClientPort node = at(cluster.port(1)).getFirst();
             assertThat(node.askForAll("TABLE", "LIST"))
