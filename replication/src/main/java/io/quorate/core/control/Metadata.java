@@ -477,18 +477,7 @@ public record Metadata(
     }
 
     private Metadata with(Members changed) {
-        return new Metadata(
-                index + 1,
-                clusterId,
-                partitioning,
-                changed,
-                tables,
-                placements,
-                leaderless,
-                level,
-                users,
-                libraries,
-                shards);
+        return next(changed, tables, placements, leaderless, users, libraries, shards);
     }
 
     private Metadata with(Tables changed) {
@@ -496,81 +485,39 @@ public record Metadata(
     }
 
     private Metadata with(Tables changed, Placements placed) {
-        return new Metadata(
-                index + 1,
-                clusterId,
-                partitioning,
-                members,
-                changed.with(changed.feeds().within(placed.byId().keySet())),
-                placed,
-                leaderless.retained(changed),
-                level,
-                users,
-                libraries,
-                shards);
+        Tables fed = changed.with(changed.feeds().within(placed.byId().keySet()));
+        return next(members, fed, placed, leaderless.retained(changed), users, libraries, shards);
     }
 
     private Metadata with(Placements changed) {
-        return new Metadata(
-                index + 1,
-                clusterId,
-                partitioning,
-                members,
-                tables,
-                changed,
-                leaderless,
-                level,
-                users,
-                libraries,
-                shards);
+        return next(members, tables, changed, leaderless, users, libraries, shards);
     }
 
     private Metadata with(LeaderlessPlacements changed) {
-        return new Metadata(
-                index + 1,
-                clusterId,
-                partitioning,
-                members,
-                tables,
-                placements,
-                changed,
-                level,
-                users,
-                libraries,
-                shards);
+        return next(members, tables, placements, changed, users, libraries, shards);
     }
 
     private Metadata with(UserList changed) {
-        return new Metadata(
-                index + 1,
-                clusterId,
-                partitioning,
-                members,
-                tables,
-                placements,
-                leaderless,
-                level,
-                changed,
-                libraries,
-                shards);
+        return next(members, tables, placements, leaderless, changed, libraries, shards);
     }
 
     private Metadata with(LibraryList changed) {
-        return new Metadata(
-                index + 1,
-                clusterId,
-                partitioning,
-                members,
-                tables,
-                placements,
-                leaderless,
-                level,
-                users,
-                changed,
-                shards);
+        return next(members, tables, placements, leaderless, users, changed, shards);
     }
 
     private Metadata with(Shards changed) {
+        return next(members, tables, placements, leaderless, users, libraries, changed);
+    }
+
+    /// The metadata of the same cluster and level, one change later.
+    private Metadata next(
+            Members members,
+            Tables tables,
+            Placements placements,
+            LeaderlessPlacements leaderless,
+            UserList users,
+            LibraryList libraries,
+            Shards shards) {
         return new Metadata(
                 index + 1,
                 clusterId,
@@ -582,7 +529,7 @@ public record Metadata(
                 level,
                 users,
                 libraries,
-                changed);
+                shards);
     }
 
     /// Appends the encoded metadata to a sink.

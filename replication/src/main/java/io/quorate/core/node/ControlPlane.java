@@ -23,6 +23,7 @@ import io.quorate.core.node.diagnostics.DiscardSurvey;
 import io.quorate.core.node.diagnostics.FigureSurvey;
 import io.quorate.core.node.diagnostics.LossInquiry;
 import io.quorate.core.node.diagnostics.LossSurvey;
+import io.quorate.core.node.diagnostics.SurveyPorts;
 import io.quorate.core.node.host.Hosted;
 import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.node.host.LeaderlessCopy;
@@ -101,10 +102,11 @@ final class ControlPlane {
         this.messenger = messenger;
         sender = new ReportSender(self.start());
         reporter = new Reporter(setup.config());
-        losses = new LossSurvey(self, env, replicas, this::metadata, messenger::send);
-        discards = new DiscardSurvey(self, env, replicas, this::metadata, messenger::send);
+        var surveyPorts = new SurveyPorts(self, env, replicas, this::metadata, messenger::send);
+        losses = new LossSurvey(surveyPorts);
+        discards = new DiscardSurvey(surveyPorts);
         lossInquiry = new LossInquiry(env, replicas, this::metadata, messenger::send);
-        figures = new FigureSurvey(self, env, replicas, this::metadata, this::isAlive, messenger::send);
+        figures = new FigureSurvey(surveyPorts, this::isAlive);
         reach = new MetadataReach(replicas.shard(), this::metadata, this::isHeard, messenger::send, rules);
         tables = new TableRequests(
                 this::metadata, this::isAlive, reach, this::propose, losses, discards, figures, random, env);

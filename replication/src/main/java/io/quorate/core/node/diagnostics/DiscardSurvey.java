@@ -1,18 +1,13 @@
 package io.quorate.core.node.diagnostics;
 
-import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Seat;
 import io.quorate.core.control.Seating;
-import io.quorate.core.identity.NodeId;
-import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.merge.Latest;
 import io.quorate.core.node.host.Hosted;
 import io.quorate.core.node.host.LeaderlessCopy;
-import io.quorate.core.node.host.Replicas;
 import io.quorate.core.node.transport.ControlMessage;
-import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.quorum.CellRow;
 import io.quorate.core.quorum.Discard;
 import io.quorate.core.rpc.PeerCalls;
@@ -31,9 +26,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Collects the writes that last write wins has thrown away in a table, from all replicas.
@@ -46,7 +39,7 @@ public final class DiscardSurvey {
     private static final class Survey {
         final Consumer<Discarded> then;
         final Set<PeerCalls<?>.Call> open = new LinkedHashSet<>();
-        final SortedSet<NodeId> silent = new TreeSet<>();
+        final SortedSet<ShardId> silent = new TreeSet<>();
         final List<Discard> discards = new ArrayList<>();
         final SortedMap<PartitionId, Long> dropped = new TreeMap<>();
 
@@ -55,23 +48,12 @@ public final class DiscardSurvey {
         }
     }
 
-    private final NodeEnv env;
-    private final Replicas replicas;
-    private final Supplier<Metadata> metadata;
-    private final BiConsumer<ShardId, ControlMessage> messenger;
+    private final SurveyPorts ports;
     private final PeerCalls<ControlMessage.DiscardsTold> calls;
 
-    public DiscardSurvey(
-            ProcessId self,
-            NodeEnv env,
-            Replicas replicas,
-            Supplier<Metadata> metadata,
-            BiConsumer<ShardId, ControlMessage> messenger) {
-        this.env = env;
-        this.replicas = replicas;
-        this.metadata = metadata;
-        this.messenger = messenger;
-        calls = new PeerCalls<>(self.start(), env, PATIENCE_NANOS);
+    public DiscardSurvey(SurveyPorts ports) {
+        this.ports = ports;
+        calls = ports.calls(PATIENCE_NANOS);
     }
 
     // ---- Asking ----
@@ -79,7 +61,7 @@ public final class DiscardSurvey {
     /// @param then called once, never from inside the call
     public void begin(String table, Consumer<Discarded> then) {
         var survey = new Survey(then);
-        metadata.get().leaderless().of(table).ifPresent(placement -> {
+        ports.metadata().leaderless().of(table).ifPresent(placement -> {
             for (int i = 0; i < placement.partitions().size(); i++) {
                 var partition = new PartitionId(placement.id(), i);
                 Seating seating = placement.partitions().get(i);
@@ -87,7 +69,7 @@ public final class DiscardSurvey {
                         .map(Seat::node)
                         .distinct()
                         .forEach(node ->
-                                ask(survey, metadata.get().shardOf(partition, node), partition, Optional.empty()));
+                                ask(survey, ports.metadata().shardOf(partition, node), partition, Optional.empty()));
             }
         });
         if (survey.open.isEmpty()) end(survey);
@@ -97,8 +79,8 @@ public final class DiscardSurvey {
     private void ask(Survey survey, ShardId node, PartitionId partition, Optional<RowKey> from) {
         var call = calls.call(
                 List.of(node),
-                (_, id) -> messenger.accept(
-                        node, new ControlMessage.DiscardsAsked(id.start(), id.number(), partition, from)));
+                (_, id) ->
+                        ports.send(node, new ControlMessage.DiscardsAsked(id.start(), id.number(), partition, from)));
         survey.open.add(call);
         call.onAnswer((_, told) -> {
             survey.discards.addAll(told.part().discards());
@@ -108,7 +90,7 @@ public final class DiscardSurvey {
                 ask(survey, node, partition, told.part().next());
         });
         call.onEnd(silent -> {
-            silent.forEach(shard -> survey.silent.add(shard.node()));
+            survey.silent.addAll(silent);
             survey.open.remove(call);
             if (survey.open.isEmpty()) end(survey);
         });
@@ -125,9 +107,8 @@ public final class DiscardSurvey {
                 .toList();
         long droppedCount =
                 survey.dropped.values().stream().mapToLong(Long::longValue).sum();
-        List<String> unheard =
-                survey.silent.stream().map(metadata.get().members()::nameOf).toList();
-        env.schedule(0, () -> survey.then.accept(new Discarded(writes, droppedCount, unheard)));
+        List<String> unheard = ports.names(survey.silent);
+        ports.env().schedule(0, () -> survey.then.accept(new Discarded(writes, droppedCount, unheard)));
     }
 
     private DiscardedWrite write(Discard discard) {
@@ -137,18 +118,18 @@ public final class DiscardSurvey {
     private DiscardedWrite.Side side(Latest cell) {
         return new DiscardedWrite.Side(
                 cell.value(),
-                metadata.get().members().nameOf(cell.stamp().writer().node()),
+                ports.metadata().members().nameOf(cell.stamp().writer().node()),
                 HybridTime.millis(cell.origin().time()));
     }
 
     // ---- Answering ----
 
     public void asked(ShardId from, ControlMessage.DiscardsAsked question) {
-        Hosted hosted = replicas.partitions().get(question.partition().code());
+        Hosted hosted = ports.replicas().partitions().get(question.partition().code());
         if (!(hosted instanceof LeaderlessCopy copy)) return;
         copy.discards(
                 question.from(),
-                part -> messenger.accept(
+                part -> ports.send(
                         from,
                         new ControlMessage.DiscardsTold(
                                 question.start(), question.number(), question.partition(), part)));

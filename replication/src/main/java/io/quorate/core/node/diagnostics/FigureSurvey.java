@@ -1,18 +1,14 @@
 package io.quorate.core.node.diagnostics;
 
 import io.quorate.core.control.LeaderlessPlacement;
-import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Placement;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Reign;
 import io.quorate.core.node.host.HostedReplica;
-import io.quorate.core.node.host.Replicas;
 import io.quorate.core.node.transport.ControlMessage;
-import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.rpc.PeerCalls;
 import io.quorate.core.rpc.RequestId;
 import io.quorate.core.table.Table;
@@ -23,7 +19,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /// Collects the figures that the leaders of a table's partitions have measured of it.
 public final class FigureSurvey {
@@ -36,39 +31,28 @@ public final class FigureSurvey {
         void gathered(TableFigures figures, SortedSet<NodeId> unheard);
     }
 
-    private final Replicas replicas;
-    private final Supplier<Metadata> metadata;
+    private final SurveyPorts ports;
     private final Predicate<NodeId> isAlive;
-    private final BiConsumer<ShardId, ControlMessage> messenger;
     private final PeerCalls<ControlMessage.FiguresTold> calls;
     private BiConsumer<String, TableFigures> further = (_, _) -> {};
 
-    public FigureSurvey(
-            ProcessId self,
-            NodeEnv env,
-            Replicas replicas,
-            Supplier<Metadata> metadata,
-            Predicate<NodeId> isAlive,
-            BiConsumer<ShardId, ControlMessage> messenger) {
-        this.replicas = replicas;
-        this.metadata = metadata;
+    public FigureSurvey(SurveyPorts ports, Predicate<NodeId> isAlive) {
+        this.ports = ports;
         this.isAlive = isAlive;
-        this.messenger = messenger;
-        calls = new PeerCalls<>(self.start(), env, PATIENCE_NANOS);
+        calls = ports.calls(PATIENCE_NANOS);
     }
 
     // ---- Asking ----
 
     /// @param listener called once, never from inside the call
     public void begin(String table, Listener listener) {
-        var unheard = new TreeSet<>(metadata.get().members().present());
+        var unheard = new TreeSet<>(ports.metadata().members().present());
         List<NodeId> asked = unheard.stream().filter(isAlive).toList();
         asked.forEach(unheard::remove);
         var figures = new TableFigures();
         calls.call(
-                        metadata.get().shards().of(asked),
-                        (node, id) ->
-                                messenger.accept(node, new ControlMessage.FiguresAsked(id.start(), id.number(), table)))
+                        ports.metadata().shards().of(asked),
+                        (node, id) -> ports.send(node, new ControlMessage.FiguresAsked(id.start(), id.number(), table)))
                 .onAnswer((_, told) -> figures.add(told.figures()))
                 .onEnd(silent -> {
                     silent.forEach(shard -> unheard.add(shard.node()));
@@ -89,25 +73,25 @@ public final class FigureSurvey {
 
     public void asked(ShardId from, ControlMessage.FiguresAsked question) {
         var figures = new TableFigures();
-        metadata.get()
+        ports.metadata()
                 .tables()
                 .find(question.table())
                 .map(TableEntry::table)
                 .flatMap(this::placementOf)
                 .ifPresent(placement -> measure(placement, question.table(), figures));
         further.accept(question.table(), figures);
-        messenger.accept(from, new ControlMessage.FiguresTold(question.start(), question.number(), figures));
+        ports.send(from, new ControlMessage.FiguresTold(question.start(), question.number(), figures));
     }
 
     /// The placement that has the table's keys. A table without leaders has its own.
     private Optional<Integer> placementOf(Table table) {
         return table.quorum().isPresent()
-                ? metadata.get().leaderless().of(table.name()).map(LeaderlessPlacement::id)
-                : metadata.get().placements().of(table.placement()).map(Placement::id);
+                ? ports.metadata().leaderless().of(table.name()).map(LeaderlessPlacement::id)
+                : ports.metadata().placements().of(table.placement()).map(Placement::id);
     }
 
     private void measure(int placement, String table, TableFigures into) {
-        replicas.partitions().forEach((number, partition) -> {
+        ports.replicas().partitions().forEach((number, partition) -> {
             if (PartitionId.of(number).placement() != placement) return;
             partition.measured(table, into);
             Reign reign =

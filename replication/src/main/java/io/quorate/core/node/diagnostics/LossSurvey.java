@@ -1,15 +1,11 @@
 package io.quorate.core.node.diagnostics;
 
-import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.TableEntry;
-import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.LossLedger;
 import io.quorate.core.log.Position;
-import io.quorate.core.node.host.Replicas;
 import io.quorate.core.node.transport.ControlMessage;
-import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.rpc.PeerCalls;
 import io.quorate.core.rpc.RequestId;
 import io.quorate.core.store.Head;
@@ -28,9 +24,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /// Collects the lost writes of a table from the loss ledgers of all nodes.
 ///
@@ -42,23 +36,12 @@ public final class LossSurvey {
     /// Time limit for the slowest node.
     private static final long PATIENCE_NANOS = 2_000_000_000;
 
-    private final NodeEnv env;
-    private final Replicas replicas;
-    private final Supplier<Metadata> metadata;
-    private final BiConsumer<ShardId, ControlMessage> messenger;
+    private final SurveyPorts ports;
     private final PeerCalls<ControlMessage.LossesTold> calls;
 
-    public LossSurvey(
-            ProcessId self,
-            NodeEnv env,
-            Replicas replicas,
-            Supplier<Metadata> metadata,
-            BiConsumer<ShardId, ControlMessage> messenger) {
-        this.env = env;
-        this.replicas = replicas;
-        this.metadata = metadata;
-        this.messenger = messenger;
-        calls = new PeerCalls<>(self.start(), env, PATIENCE_NANOS);
+    public LossSurvey(SurveyPorts ports) {
+        this.ports = ports;
+        calls = ports.calls(PATIENCE_NANOS);
     }
 
     // ---- Asking ----
@@ -66,11 +49,10 @@ public final class LossSurvey {
     public void begin(String table, Consumer<Lost> then) {
         List<ControlMessage.LossesTold> answers = new ArrayList<>();
         calls.call(
-                        metadata.get().shards().of(metadata.get().members().present()),
-                        (node, id) ->
-                                messenger.accept(node, new ControlMessage.LossesAsked(id.start(), id.number(), table)))
+                        ports.metadata().shards().of(ports.metadata().members().present()),
+                        (node, id) -> ports.send(node, new ControlMessage.LossesAsked(id.start(), id.number(), table)))
                 .onAnswer((_, told) -> answers.add(told))
-                .onEnd(silent -> env.schedule(0, () -> then.accept(merged(answers, silent))));
+                .onEnd(silent -> ports.env().schedule(0, () -> then.accept(merged(answers, silent))));
     }
 
     public void told(ShardId from, ControlMessage.LossesTold told) {
@@ -85,13 +67,7 @@ public final class LossSurvey {
             for (LostWrite write : told.writes()) writes.merge(write, write, LostWrite::and);
         }
         return new Lost(
-                writes.values().stream().sorted(LostWrite.BY_TIME).toList(),
-                unlistedCount,
-                silent.stream()
-                        .map(ShardId::node)
-                        .distinct()
-                        .map(metadata.get().members()::nameOf)
-                        .toList());
+                writes.values().stream().sorted(LostWrite.BY_TIME).toList(), unlistedCount, ports.names(silent));
     }
 
     // ---- Answering ----
@@ -99,7 +75,7 @@ public final class LossSurvey {
     public void asked(ShardId from, ControlMessage.LossesAsked question) {
         List<LostWrite> writes = new ArrayList<>();
         long[] unlisted = {0};
-        replicas.forEachReplica((partition, number) -> {
+        ports.replicas().forEachReplica((partition, number) -> {
             if (number == PartitionId.SYSTEM.code()) return;
             LossLedger ledger = partition.replica().ledger();
             unlisted[0] += ledger.forgottenCount();
@@ -116,7 +92,7 @@ public final class LossSurvey {
         int count = 0;
         while (count < writes.size() && (bytes += bytesOf(writes.get(count))) <= TOLD_BYTES_MAX) count++;
         long unlistedCount = unlisted[0] + writes.size() - count;
-        messenger.accept(
+        ports.send(
                 from,
                 new ControlMessage.LossesTold(
                         question.start(), question.number(), unlistedCount, List.copyOf(writes.subList(0, count))));
@@ -159,7 +135,7 @@ public final class LossSurvey {
         String text = new String(key, StandardCharsets.ISO_8859_1);
         int colon = text.indexOf(':');
         String prefix = colon < 0 ? "" : text.substring(0, colon);
-        Optional<TableEntry> entry = metadata.get().tables().find(prefix);
+        Optional<TableEntry> entry = ports.metadata().tables().find(prefix);
         return entry.isPresent() ? prefix : TableName.DEFAULT;
     }
 }

@@ -18,6 +18,7 @@ import io.quorate.core.node.HandNode;
 import io.quorate.core.node.diagnostics.DiscardSurvey;
 import io.quorate.core.node.diagnostics.FigureSurvey;
 import io.quorate.core.node.diagnostics.LossSurvey;
+import io.quorate.core.node.diagnostics.SurveyPorts;
 import io.quorate.core.node.transport.ControlMessage;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Definition;
@@ -211,9 +212,9 @@ class ClusterRequestsTest {
             _ -> true,
             reach,
             proposed::add,
-            new LossSurvey(SELF, hand, hand.replicas, this::metadata, hand::say),
-            new DiscardSurvey(SELF, hand, hand.replicas, this::metadata, hand::say),
-            new FigureSurvey(SELF, hand, hand.replicas, this::metadata, _ -> true, hand::say),
+            new LossSurvey(new SurveyPorts(SELF, hand, hand.replicas, this::metadata, hand::say)),
+            new DiscardSurvey(new SurveyPorts(SELF, hand, hand.replicas, this::metadata, hand::say)),
+            new FigureSurvey(new SurveyPorts(SELF, hand, hand.replicas, this::metadata, hand::say), _ -> true),
             new SplittableRandom(1),
             hand);
     private final List<TableCatalog.Outcome> ends = new ArrayList<>();

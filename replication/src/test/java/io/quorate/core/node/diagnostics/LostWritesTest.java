@@ -44,7 +44,7 @@ class LostWritesTest {
     private final HandNode two = new HandNode(TWO, metadata);
     private final LossInquiry oneAsks = new LossInquiry(one, one.replicas, () -> metadata, one::say);
     private final LossInquiry twoAnswers = new LossInquiry(two, two.replicas, () -> metadata, two::say);
-    private final LossSurvey survey = new LossSurvey(ONE, one, one.replicas, () -> metadata, one::say);
+    private final LossSurvey survey = new LossSurvey(new SurveyPorts(ONE, one, one.replicas, () -> metadata, one::say));
     private final LossLedger ledger = one.replica(partition).ledger();
 
     /// Metadata in which node 2 leads the partition.

@@ -38,7 +38,8 @@ class SurveysTest {
 
     // ---- Lost writes ----
 
-    private final LossSurvey losses = new LossSurvey(SELF, hand, hand.replicas, () -> metadata, hand::say);
+    private final LossSurvey losses =
+            new LossSurvey(new SurveyPorts(SELF, hand, hand.replicas, () -> metadata, hand::say));
     private final List<Lost> lost = new ArrayList<>();
 
     private static LostWrite write(long offset, boolean isAcknowledged, long millis) {
@@ -105,7 +106,7 @@ class SurveysTest {
                 Preset.STRONG.table("default"),
                 TWO,
                 List.of(Preset.AVAILABLE.table("t"))));
-        var survey = new DiscardSurvey(SELF, hand, hand.replicas, () -> leaderless, hand::say);
+        var survey = new DiscardSurvey(new SurveyPorts(SELF, hand, hand.replicas, () -> leaderless, hand::say));
         List<TableCatalog.Discarded> found = new ArrayList<>();
         survey.begin("t", found::add);
         assertThat(hand.said).hasSize(2);
@@ -133,8 +134,8 @@ class SurveysTest {
     // ---- Figures ----
 
     private final List<String> gathered = new ArrayList<>();
-    private final FigureSurvey figures =
-            new FigureSurvey(SELF, hand, hand.replicas, () -> metadata, node -> !node.equals(THREE), hand::say);
+    private final FigureSurvey figures = new FigureSurvey(
+            new SurveyPorts(SELF, hand, hand.replicas, () -> metadata, hand::say), node -> !node.equals(THREE));
 
     private void measure() {
         figures.begin("default", (sum, unheard) -> gathered.add(sum.writes().count() + " writes without " + unheard));
