@@ -38,6 +38,7 @@ public final class Controller {
     private final Rules rules;
     private final Trust trust;
     private final Reigns reigns = new Reigns();
+    private final Laggards laggards = new Laggards();
     private final Preparations preparations = new Preparations();
     private final Disuse disuse = new Disuse();
     private final Conditions conditions;
@@ -71,6 +72,7 @@ public final class Controller {
             long nowNanos, Metadata metadata, Observations seen, Predicate<Change.LearnerAdded> hasRoom) {
         trust.observe(nowNanos, metadata, seen);
         reigns.observe(nowNanos, metadata, seen, trust);
+        laggards.observe(nowNanos, metadata, seen);
         disuse.observe(nowNanos, metadata);
         preparations.beginDecision();
         if (!metadata.members().equals(ringMembers)) {
@@ -84,6 +86,7 @@ public final class Controller {
     /// last one. A leader that served then has served until now.
     public void skip(long nowNanos) {
         reigns.observeSame(nowNanos);
+        laggards.observeSame(nowNanos);
     }
 
     /// The next changes of the members' conditions, based on what the last decision has seen.
@@ -144,7 +147,7 @@ public final class Controller {
             changesMax = config.setChangesAmong(nodeCount);
             handOversMax = config.handOversAmong(nodeCount);
             choice = new LeaderChoice(metadata, trust);
-            failover = new Failover(metadata, config, trust, reigns, choice, nowNanos);
+            failover = new Failover(metadata, config, trust, reigns, laggards, choice, nowNanos);
             setChange = new SetChange(metadata, trust, choice, rules);
         }
 

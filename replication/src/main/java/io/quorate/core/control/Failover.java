@@ -13,14 +13,23 @@ final class Failover {
     private final ControllerConfig config;
     private final Trust trust;
     private final Reigns reigns;
+    private final Laggards laggards;
     private final LeaderChoice choice;
     private final long nowNanos;
 
-    Failover(Metadata metadata, ControllerConfig config, Trust trust, Reigns reigns, LeaderChoice choice, long now) {
+    Failover(
+            Metadata metadata,
+            ControllerConfig config,
+            Trust trust,
+            Reigns reigns,
+            Laggards laggards,
+            LeaderChoice choice,
+            long now) {
         this.metadata = metadata;
         this.config = config;
         this.trust = trust;
         this.reigns = reigns;
+        this.laggards = laggards;
         this.choice = choice;
         this.nowNanos = now;
     }
@@ -46,6 +55,7 @@ final class Failover {
             candidates.removeIf(node -> !choice.isLiving(node));
             if (candidates.stream().allMatch(node -> trust.diskOf(node).isSpent()))
                 candidates = amongSpent(candidates, state, report);
+            else candidates = withoutLaggards(partition, candidates);
             Optional<ProcessId> chosen = choice.choose(placement, candidates, preference);
             if (chosen.isEmpty()) continue;
             if (isStalled) trust.stalled(state.leader().orElseThrow().node());
@@ -53,6 +63,14 @@ final class Failover {
             return Optional.of(new Change.EpochGiven(partition, state.epoch() + 1, chosen.get(), set));
         }
         return Optional.empty();
+    }
+
+    /// A replica that has not caught up within the time of a takeover leads only if no other one with room can.
+    private List<NodeId> withoutLaggards(PartitionId partition, List<NodeId> candidates) {
+        List<NodeId> close = candidates.stream()
+                .filter(node -> !laggards.isBehind(partition, node, config.takeOverNanos()))
+                .toList();
+        return close.stream().allMatch(node -> trust.diskOf(node).isSpent()) ? candidates : close;
     }
 
     /// A spent replica gets no snapshot, so it may be unable to take over. Those that were caught up come first.

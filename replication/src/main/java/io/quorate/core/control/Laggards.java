@@ -1,0 +1,52 @@
+package io.quorate.core.control;
+
+import io.quorate.core.identity.NodeId;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// The replicas that their leaders have long reported as behind, such as one that receives a snapshot.
+///
+/// A new leader fetches all that it lacks before it serves, so a failover to such a replica would stall. The knowledge
+/// outlasts the leader's reports, which end just when a failover needs them.
+final class Laggards {
+    /// The first and the last of the consecutive reports in which a living replica was behind.
+    private record Lag(long firstNanos, long lastNanos) {}
+
+    private final Map<PartitionId, Map<NodeId, Lag>> lags = new TreeMap<>();
+
+    void observe(long now, Metadata metadata, Observations seen) {
+        lags.keySet()
+                .removeIf(partition -> metadata.placements().find(partition).isEmpty());
+        metadata.placements()
+                .forEach((partition, state) -> seen.of(partition, state.epoch())
+                        .filter(PartitionReport::isServing)
+                        .ifPresent(report -> note(now, partition, state, report, seen)));
+    }
+
+    private void note(
+            long now, PartitionId partition, PartitionState state, PartitionReport report, Observations seen) {
+        Map<NodeId, Lag> before = lags.remove(partition);
+        for (NodeId node : state.current().nodes()) {
+            boolean leads =
+                    state.leader().filter(its -> its.node().equals(node)).isPresent();
+            if (leads || report.caughtUp().contains(node)) continue;
+            Lag lag = before == null ? null : before.get(node);
+            // A silent node may be behind by little. That shows once it is back.
+            if (lag == null && seen.suspected().contains(node)) continue;
+            lags.computeIfAbsent(partition, _ -> new TreeMap<>())
+                    .put(node, new Lag(lag == null ? now : lag.firstNanos(), now));
+        }
+    }
+
+    /// Takes the place of an observation that equals the last one.
+    void observeSame(long now) {
+        lags.values().forEach(nodes -> nodes.replaceAll((_, lag) -> new Lag(lag.firstNanos(), now)));
+    }
+
+    /// True if a replica was behind in the last report, and had been so for some time.
+    boolean isBehind(PartitionId partition, NodeId node, long nanos) {
+        Map<NodeId, Lag> nodes = lags.get(partition);
+        Lag lag = nodes == null ? null : nodes.get(node);
+        return lag != null && lag.lastNanos() - lag.firstNanos() >= nanos;
+    }
+}
