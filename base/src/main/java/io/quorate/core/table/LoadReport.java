@@ -24,7 +24,12 @@ public record LoadReport(List<Led> led, List<Transfer> transfers, Hot hot, long 
     /// @param bytes of keys and values, estimated
     /// @param rate requests a second
     /// @param isGrowing true if the requests are for ever higher keys
-    public record Led(int partition, long epoch, long keyCount, long bytes, long rate, boolean isGrowing) {}
+    public record Led(int partition, long epoch, long keyCount, long bytes, long rate, boolean isGrowing) {
+        /// The work of a copy of the partition, in bytes.
+        public long weight() {
+            return bytes + Spreading.KEY_WEIGHT * keyCount;
+        }
+    }
 
     /// A move of a span, or of a whole copy.
     ///

@@ -14,6 +14,7 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.Node;
+import io.quorate.core.node.host.Bandwidth;
 import io.quorate.core.node.host.SnapshotTurns;
 import io.quorate.core.partition.GatherMode;
 import io.quorate.core.partition.KeySpan;
@@ -276,5 +277,10 @@ public final class ClusterLoads implements Distribution {
     @Override
     public void gather(Table table, UnaryOperator<PrefixSet> edit, Consumer<TableCatalog.Outcome> then) {
         new GatherRequest(node, env, table, edit, then).goOn();
+    }
+
+    /// The pace of this shard's moves.
+    public Bandwidth bandwidth() {
+        return snapshots.bandwidth();
     }
 }

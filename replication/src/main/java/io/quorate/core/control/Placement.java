@@ -61,7 +61,7 @@ public record Placement(int id, PlacementClass of, List<PartitionState> partitio
 
     /// The reason why a partition is too large, if this placement has begun whole; empty if it is not.
     public Optional<Spreading> whyTooLarge(KeySpan span, LoadReport.Led figures, Members members, Rules rules) {
-        long weight = figures.bytes() + Spreading.KEY_WEIGHT * figures.keyCount();
+        long weight = figures.weight();
         if (weight <= rules.size(Spreading.SHARED_WEIGHT)) return Optional.empty();
         if (weight > rules.size(Spreading.LARGE_WEIGHT)) return Optional.of(Spreading.BY_SIZE);
         return Optional.of(Spreading.FOR_NODES)

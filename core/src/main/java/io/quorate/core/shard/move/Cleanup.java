@@ -58,8 +58,7 @@ final class Cleanup {
     }
 
     private void rest(long beganNanos) {
-        lead.node.bandwidth().worked(beganNanos);
-        lead.env().schedule(lead.node.bandwidth().restNanos(), this::goOn);
+        lead.env().schedule(lead.restAfter(beganNanos), this::goOn);
     }
 
     private RowKey start() {

@@ -43,6 +43,9 @@ final class Lead {
     final Gauge gauge;
     boolean isOver;
 
+    /// True if the partition has grown much faster than it splits: see [Planner#isOvergrown].
+    boolean isOvergrown;
+
     /// The ring of `ringMembers`; null until a move needs it.
     private @Nullable Ring ring;
 
@@ -59,6 +62,13 @@ final class Lead {
 
     ShardEnv env() {
         return node.storage().env();
+    }
+
+    /// The time for which a move gives way to clients, after a step that has ended now.
+    long restAfter(long beganNanos) {
+        if (isOvergrown) return 0;
+        node.bandwidth().worked(beganNanos);
+        return node.bandwidth().restNanos();
     }
 
     long nowNanos() {

@@ -289,14 +289,13 @@ final class Outgoing {
 
     private void taken(MoveMessage.@Nullable Taken answer) {
         isBusy = false;
-        lead.node.bandwidth().worked(stepNanos);
+        long restNanos = lead.restAfter(stepNanos);
         // On slow links and busy nodes, the usual freeze would end before the last piece, again and again.
         if (copy.isRead())
             freezeNanosMax =
                     Math.clamp(FREEZE_PIECES * (lead.nowNanos() - stepNanos), freezeNanosMax, Mover.FREEZE_NANOS_MAX);
         // The first piece has no rows. Keys that are added before the first page would all have to be read.
-        restedNanos =
-                lead.nowNanos() + (sequence == 1 ? 0 : lead.node.bandwidth().restNanos());
+        restedNanos = lead.nowNanos() + (sequence == 1 ? 0 : restNanos);
         if (answer == null || answer.status() == MoveMessage.Status.REFUSED) end(Outcome.FAILED);
         else if (answer.status() == MoveMessage.Status.BUSY) end(Outcome.TARGET_BUSY);
         else if (!areEnough(answer.holders())) end(Outcome.FAILED);

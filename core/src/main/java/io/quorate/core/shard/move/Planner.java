@@ -115,6 +115,13 @@ final class Planner {
                         count / (PER_MEMBER * lead.metadata().members().byId().size()));
     }
 
+    /// True from twice the weight at which a partition that began whole splits, until it is below that weight again.
+    /// Moves that rest are slower than a bulk load, and each snapshot of the partition would take ever longer.
+    boolean isOvergrown() {
+        if (lead.id.isWhole() || splitBytes() != Spreading.LARGE_WEIGHT) return false;
+        return gauge.led(lead.epoch).weight() > (lead.isOvergrown ? 1 : 2) * lead.rules.size(Spreading.LARGE_WEIGHT);
+    }
+
     /// @param nodeRate requests a second in all partitions that this node leads
     Optional<Plan> next(long nodeRate) {
         Metadata metadata = lead.metadata();

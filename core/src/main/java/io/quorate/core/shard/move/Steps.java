@@ -54,7 +54,9 @@ record Steps(Lead lead, Placement placement, KeySpan span) {
         KeySpan rest = span.inSlots(keys.reachedSlot(), span.endSlot());
         long slotBytes = lead.gauge.bytesOf(key -> keys.next().hasKey(key) == grows) / rest.slotCount();
         int endSlot = keys.reachedSlot() + lead.rules.limit(HashSlot.COUNT, HashSlot.COUNT / 8);
-        KeySpan step = front(rest, Math.min(endSlot, owner.span().endSlot()), slotBytes);
+        // A step reads all keys of its slots, however few it sends. A read counts as half as much.
+        long slotWork = Math.max(slotBytes, lead.gauge.bytes() / span.slotCount() / 2);
+        KeySpan step = front(rest, Math.min(endSlot, owner.span().endSlot()), slotWork);
         Optional<PartitionId> target = Optional.of(grows ? spans.common() : owner.number())
                 .filter(number -> number != Spans.NO_COMMON)
                 .map(number -> new PartitionId(placement.id(), number));
