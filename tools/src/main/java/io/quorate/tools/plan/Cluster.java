@@ -141,7 +141,7 @@ record Cluster(Metadata metadata, Map<PartitionId, Double> bytes, List<NodeId> v
                 .put("partitions", partitionCount)
                 .say("Nodes: " + Figure.count(setting.memberCount()) + "; zones: " + setting.zoneCount() + "; regions: "
                         + setting.regions().size() + "; partitions: " + Figure.count(partitionCount)
-                        + "; one copy of the data: " + data + ".");
+                        + "; one replica of the data: " + data + ".");
         if (setting.memberCount() > Membership.MEMBERS_MAX)
             report.say("This is only a model: a real cluster admits at most " + Membership.MEMBERS_MAX + " nodes.");
         List<String> whole = tables().stream()

@@ -61,7 +61,7 @@ final class ClusterOptions {
             names = "--data",
             order = -7,
             paramLabel = "SIZE",
-            description = "Size of one copy of all data (default: 100gib, or as measured).")
+            description = "Size of one replica of all data (default: 100gib, or as measured).")
     private @Nullable String data;
 
     @Option(

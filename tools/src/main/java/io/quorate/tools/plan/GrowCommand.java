@@ -142,9 +142,9 @@ final class GrowCommand extends ReportCommand {
         print(report.put("time idle", idle)
                 .put("time under load", busy)
                 .say("From " + from + " to " + count + " nodes, " + Figure.count(moves.madeCount)
-                        + " copies are made. That takes at least " + idle + ", or " + busy + " under load.")
+                        + " replicas are made. That takes at least " + idle + ", or " + busy + " under load.")
                 .say("A node sends " + Figure.bytes(rate) + " a second, and the cluster makes " + streams
-                        + " copies at a time. Small rows take longer."));
+                        + " replicas at a time. Small rows take longer."));
         return 0;
     }
 

@@ -189,7 +189,7 @@ final class SizeCommand extends ReportCommand {
                         + (scaled.isEmpty() ? " By that law no cluster carries this load." : ""));
         Report.Rows rows = report.table("needs", "for", "nodes", "reason");
         rows.add("the load", Figure.count(forLoad), Figure.number(clusterCores) + " busy cores, and one node may fail");
-        rows.add("the data", Figure.count(forData), Figure.bytes(stored) + " in all copies");
+        rows.add("the data", Figure.count(forData), Figure.bytes(stored) + " in all replicas");
         rows.add("the network", Figure.count(forNetwork), Figure.bytes(carried) + " a second");
         rows.add("the replicas", Figure.count(forCopies), "the tables' options, and a node in each zone");
         if (spread > 1) report.say("With survive=zone one region carries all, and each region is given as many nodes.");
@@ -199,7 +199,7 @@ final class SizeCommand extends ReportCommand {
                     + ": with partition=one it has one core and one disk. With partition=hash:");
         if (isOneEnough) {
             report.say("For this load and data one node is enough: it keeps " + Figure.number(singleCores)
-                    + " cores busy. A cluster adds failover and copies, and needs " + needed + " nodes.");
+                    + " cores busy. A cluster adds failover and replicas, and needs " + needed + " nodes.");
         } else {
             report.say("A cluster needs " + Figure.count(needed) + " nodes"
                     + (needed > Membership.MEMBERS_MAX

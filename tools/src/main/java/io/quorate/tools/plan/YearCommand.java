@@ -135,7 +135,7 @@ final class YearCommand extends ReportCommand {
                 + " years of random faults strike the real placement. Low and high bound"
                 + " the 95 % interval of that sample; wrong rates, bugs and mistakes of operators are not in it.");
         report.say("Measured in the simulator, a failover takes "
-                + Figure.seconds(timings.failoverSeconds()) + ", and a copy "
+                + Figure.seconds(timings.failoverSeconds()) + ", and a new replica "
                 + Figure.seconds(timings.copySeconds())
                 + " besides its bytes, which move at " + Figure.bytes(rate / slowdown)
                 + " a second under load. Repair begins "
