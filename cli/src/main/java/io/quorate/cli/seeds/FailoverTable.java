@@ -1,9 +1,9 @@
 package io.quorate.cli.seeds;
 
 import io.quorate.cli.progress.Progress;
-import io.quorate.sim.cluster.log.FailoverTrial;
-import io.quorate.sim.cluster.log.FailoverTrial.Failover;
-import io.quorate.sim.cluster.log.FailoverTrial.Trouble;
+import io.quorate.sim.cluster.story.FailoverTrial;
+import io.quorate.sim.cluster.story.FailoverTrial.Failover;
+import io.quorate.sim.cluster.story.FailoverTrial.Trouble;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -34,8 +34,8 @@ final class Cascade {
 
     private Cascade(Setup setup) {
         stage = setup.stage("partition=one");
-        for (int node = 1; node <= 3; node++) stage.node(node).disk().answerWithin(DISK_NANOS);
-        process = stage.node(stage.leaderOf("t:k")).running();
+        for (int node = 1; node <= 3; node++) stage.story().node(node).disk().answerWithin(DISK_NANOS);
+        process = stage.story().node(stage.leaderOf("t:k")).running();
         queue = new AdmissionQueue(process.env(), LIMITS, () -> 0, Rules.ALL);
     }
 
@@ -68,7 +68,7 @@ final class Cascade {
         List<Reply> replies = new ArrayList<>();
         long began = stage.now();
         for (int i = 0; i < count; i++) send(replies::add);
-        stage.await(() -> replies.size() == count);
+        stage.story().await(() -> replies.size() == count);
         return (double) count * SECOND / (stage.now() - began);
     }
 
@@ -97,7 +97,7 @@ final class Cascade {
             if (isServed && isOver[0]) wastedCount++;
             end.accept(isServed);
         });
-        stage.run().after(TIMEOUT, () -> end.accept(false));
+        stage.story().run.after(TIMEOUT, () -> end.accept(false));
     }
 
     private void send(Consumer<Reply> then) {

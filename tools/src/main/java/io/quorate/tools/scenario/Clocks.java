@@ -20,7 +20,7 @@ final class Clocks {
 
     static Seen lastWriteWins(Setup setup) {
         Stage stage = setup.stage("replication=quorum " + setup.option());
-        stage.node(1).clocks().jump(setup.get(Knob.CLOCK_ERROR));
+        stage.story().node(1).clocks().jump(setup.get(Knob.CLOCK_ERROR));
         stage.delay(1, setup.get(Knob.DELAY));
         stage.pass(SECOND);
         List<Answer> writes = new ArrayList<>();
@@ -40,7 +40,7 @@ final class Clocks {
         Stage stage = setup.stage(setup.option());
         int fast = stage.leaderOf("t:first");
         String other = stage.keyLedBy(node -> node != fast);
-        stage.node(fast).clocks().jump(setup.get(Knob.CLOCK_ERROR));
+        stage.story().node(fast).clocks().jump(setup.get(Knob.CLOCK_ERROR));
         stage.pass(SECOND);
         List<Answer> writes = new ArrayList<>();
         long invertedCount = 0;
@@ -66,7 +66,7 @@ final class Clocks {
         for (int pause = 0; pause < PAUSES; pause++) {
             String key = stage.keyLedBy(node -> node != controller);
             int leader = stage.leaderOf(key);
-            stage.node(leader).running().life().pauseUntil(stage.now() + setup.get(Knob.PAUSE));
+            stage.story().node(leader).running().life().pauseUntil(stage.now() + setup.get(Knob.PAUSE));
             for (long until = stage.now() + setup.get(Knob.PAUSE) + SECOND;
                     stage.now() < until;
                     stage.pass(50 * MILLI)) {

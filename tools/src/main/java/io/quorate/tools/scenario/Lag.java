@@ -84,7 +84,7 @@ final class Lag {
         }
         stage.cutOff(leader); // messages on their way are lost with the machine
         stage.crash(leader);
-        stage.awaitServing();
+        stage.story().awaitServing();
         int successor = stage.leaderOf("t:k");
         long lostCount = acknowledged.keySet().stream()
                 .filter(key -> stage.insist(successor, "GET " + key).number() == 0)

@@ -21,25 +21,24 @@ import io.quorate.core.shard.slots.TableMap;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableName;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.story.Story;
 import io.quorate.tools.report.Figure;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A simulated cluster with right clocks, a local network, fast disks, and no faults but those that the caller adds.
-/// Nodes are numbered from 1, and all times are simulated nanoseconds.
+/// The table `t` of a scenario and its timed clients, in a [Story] with right clocks, a local network and fast disks.
+/// All times are simulated nanoseconds.
 public final class Stage {
     public static final long MILLI = 1_000_000;
     public static final long SECOND = 1_000 * MILLI;
@@ -55,7 +54,7 @@ public final class Stage {
     private static final int PARTITIONS = 16;
 
     private final ClusterRun<NodeProcess> run;
-    private final ControlPlaneView<NodeProcess> view;
+    private final Story story;
     private int openCount;
 
     public Stage(long seed, int nodeCount) {
@@ -65,35 +64,39 @@ public final class Stage {
     /// @param regions the region of each node; empty for none
     /// @param distance the round trip between two regions
     Stage(long seed, List<String> regions, long distance, NodeConfig config) {
-        run = new ClusterRun<>(seed, its -> {
-            its.useShards(1, 1);
-            its.spread(id -> regions.get((int) id.value() - 1), distance);
-            List<Newcomer> founders = IntStream.range(0, regions.size())
-                    .mapToObj(i -> Draws.inRegion(Draws.newcomer(new NodeId(i + 1L), 1), regions.get(i)))
-                    .toList();
-            Change.Formed formed = Founding.formed(
-                    its.chance().next(),
-                    new Partitioning(PARTITIONS),
-                    founders,
-                    Preset.STRONG.table(TableName.DEFAULT));
-            return new NodeCluster(
-                    its,
-                    Rules.ALL,
-                    formed,
-                    new NodeCluster.Clocks(0, true, config.leaseTerms()),
-                    RouteConfig.DEFAULT,
-                    _ -> config);
-        });
-        view = new ControlPlaneView<>(run.fleet());
-        run.fleet().network().deliverWithin(NETWORK_NANOS);
-        for (SimNode<NodeProcess> node : run.fleet().nodes()) {
-            node.machine().heal();
-            node.disk().answerWithin(DISK_NANOS);
-            node.machine().store().answerWithin(STORE_NANOS);
-            node.clocks().setSpeed(0);
-            run.start(node);
-        }
-        awaitServing();
+        story = new Story(
+                seed,
+                its -> {
+                    its.fleet().network().deliverWithin(NETWORK_NANOS);
+                    its.spread(id -> regions.get((int) id.value() - 1), distance);
+                    List<Newcomer> founders = IntStream.range(0, regions.size())
+                            .mapToObj(i -> Draws.inRegion(Draws.newcomer(new NodeId(i + 1L), 1), regions.get(i)))
+                            .toList();
+                    Change.Formed formed = Founding.formed(
+                            its.chance().next(),
+                            new Partitioning(PARTITIONS),
+                            founders,
+                            Preset.STRONG.table(TableName.DEFAULT));
+                    return new NodeCluster(
+                            its,
+                            Rules.ALL,
+                            formed,
+                            new NodeCluster.Clocks(0, true, config.leaseTerms()),
+                            RouteConfig.DEFAULT,
+                            _ -> config);
+                },
+                Stage::equip);
+        run = story.run;
+    }
+
+    private static void equip(SimNode<NodeProcess> node) {
+        node.disk().answerWithin(DISK_NANOS);
+        node.machine().store().answerWithin(STORE_NANOS);
+        node.clocks().setSpeed(0);
+    }
+
+    public Story story() {
+        return story;
     }
 
     // ---- The cluster ----
@@ -101,18 +104,14 @@ public final class Stage {
     /// Creates the table `t`, and waits until its replicas and leaders are in place.
     public void create(String options) {
         ask(1, "TABLE CREATE t " + options);
-        await(() -> NodeCluster.isOpen(run.fleet(), "t"));
-        await(() -> NodeCluster.unfinished(run.fleet()).any().isEmpty());
+        story.await(() -> NodeCluster.isOpen(run.fleet(), "t"));
+        story.awaitFinished();
         pass(SECOND);
-    }
-
-    public Metadata metadata() {
-        return view.newest();
     }
 
     /// The partition of a key of `t`, which has leaders.
     PartitionState partitionOf(String key) {
-        Metadata now = metadata();
+        Metadata now = story.now();
         Table table = now.tables().find("t").orElseThrow().table();
         byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
         int partition = new TableMap(() -> now).partitionOf(table, bytes, HashSlot.of(bytes));
@@ -134,8 +133,7 @@ public final class Stage {
 
     /// The node that decides on failovers.
     int controller() {
-        await(() -> view.controller().isPresent());
-        return (int) view.controller().orElseThrow().id().value();
+        return (int) story.controller().id().value();
     }
 
     /// The next node; after the last one, the first.
@@ -143,18 +141,10 @@ public final class Stage {
         return node % run.fleet().nodes().size() + 1;
     }
 
-    SimNode<NodeProcess> node(int number) {
-        return run.fleet().find(new NodeId(number)).orElseThrow();
-    }
-
-    ClusterRun<NodeProcess> run() {
-        return run;
-    }
-
     /// Sets the silence after which the replicas of a node are rebuilt.
     public void repairAfter(long nanos) {
-        node(1).running().node().members().ask(new Rearrangement.RepairAfter(nanos / MILLI), _ -> {});
-        await(() -> metadata().members().repairAfterMillis().isPresent());
+        story.node(1).running().node().members().ask(new Rearrangement.RepairAfter(nanos / MILLI), _ -> {});
+        story.await(() -> story.now().members().repairAfterMillis().isPresent());
     }
 
     // ---- Faults ----
@@ -174,7 +164,7 @@ public final class Stage {
 
     /// Takes a node's power. Unlike after `kill -9`, the others notice only its silence.
     public void crash(int node) {
-        run.losePower(node(node));
+        run.losePower(story.node(node));
     }
 
     /// Crashes the leader of a key.
@@ -194,7 +184,7 @@ public final class Stage {
     }
 
     public void start(int node) {
-        run.start(node(node));
+        run.start(story.node(node));
     }
 
     // ---- Time ----
@@ -204,33 +194,12 @@ public final class Stage {
     }
 
     public void pass(long nanos) {
-        run.runUntil(now() + nanos);
-        checkClean();
-    }
-
-    void awaitServing() {
-        await(view::isServing);
+        story.passNanos(nanos);
     }
 
     /// Waits until no client waits.
     public void awaitAnswers() {
-        await(() -> openCount == 0, LOOK_NANOS);
-    }
-
-    public void await(BooleanSupplier isSo) {
-        await(isSo, 10 * MILLI);
-    }
-
-    private void await(BooleanSupplier isSo, long lookNanos) {
-        if (run.await(isSo, PATIENCE, lookNanos)) return;
-        checkClean();
-        throw new IllegalStateException("the simulated cluster has stood still for " + Figure.nanos(PATIENCE));
-    }
-
-    private void checkClean() {
-        run.violation().ifPresent(what -> {
-            throw new IllegalStateException("the simulator has found a violation: " + what);
-        });
+        story.await(() -> openCount == 0, LOOK_NANOS);
     }
 
     // ---- Clients ----
@@ -239,7 +208,7 @@ public final class Stage {
     Answer ask(int node, String... lines) {
         List<Answer> answers = new ArrayList<>();
         send(node, answers::add, lines);
-        await(() -> !answers.isEmpty(), LOOK_NANOS);
+        story.await(() -> !answers.isEmpty(), LOOK_NANOS);
         return answers.getFirst();
     }
 
@@ -256,7 +225,9 @@ public final class Stage {
     /// @param lines a request each, with blanks between its words
     public void send(int node, Consumer<Answer> then, String... lines) {
         var call = new Call(lines.length, then);
-        node(node).process().ifPresentOrElse(process -> call.begin(process, lines), () -> run.after(0, call::end));
+        story.node(node)
+                .process()
+                .ifPresentOrElse(process -> call.begin(process, lines), () -> run.after(0, call::end));
         run.after(TIMEOUT, call::end);
     }
 

@@ -19,15 +19,16 @@ public record Timings(double failoverSeconds, double copySeconds) {
         int controller = stage.controller();
         String key = stage.keyLedBy(node -> node != controller);
         var lost = new NodeId(stage.leaderOf(key));
-        long copyCount = stage.metadata().placements().byId().values().stream()
+        long copyCount = stage.story().now().placements().byId().values().stream()
                 .flatMap(placement -> placement.partitions().stream())
                 .filter(state -> state.involves(lost))
                 .count();
 
         long failover = stage.failover(key);
-        stage.await(() -> stage.metadata().members().conditionOf(lost).isDead());
+        stage.story()
+                .await(() -> stage.story().now().members().conditionOf(lost).isDead());
         long dead = stage.now();
-        stage.await(() -> !stage.metadata().isInvolved(lost));
+        stage.story().await(() -> !stage.story().now().isInvolved(lost));
         long waveCount = Math.ceilDiv(copyCount, ControllerConfig.DEFAULT.setChangesMax());
         return new Timings((double) failover / SECOND, (double) (stage.now() - dead) / SECOND / (double) waveCount);
     }

@@ -22,6 +22,7 @@ import io.quorate.sim.cluster.node.Convergence;
 import io.quorate.sim.cluster.node.NodeCall;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.story.Story;
 import io.quorate.sim.workload.Replies;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -60,6 +61,25 @@ class CatchUpStoryTest {
         busy.await(() -> busy.alarmedCount("keeps starting again: check the disk") == 3);
         busy.rest();
         busy.await(() -> busy.alarmedCount("") == 0);
+    }
+
+    @Test
+    @Tag("slow")
+    void aFailoverPassesOverThePreferredReplicaWhileItReceivesASnapshot() {
+        var busy = new Busy(Rules.ALL, "partition=one n=5", 5, VIEW_BYTES);
+        Story story = busy.story;
+        SimNode<NodeProcess> preferred = busy.leader();
+        preferred.kill();
+        for (int i = 0; i < 300; i++) story.ask("SET t:" + i + " " + VALUE.repeat(4));
+        story.run.start(preferred);
+        story.pass(50); // it is trusted again
+        assertThat(busy.replica(preferred).log().end().offset()).isLessThan(300);
+
+        SimNode<NodeProcess> leader = busy.leader();
+        leader.kill();
+        story.await(() -> !busy.leader().equals(leader));
+
+        assertThat(busy.leader().id()).isNotEqualTo(preferred.id());
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.quorate.core.txn.TxnMessage;
 import io.quorate.sim.cluster.feed.FeedSimulation;
 import io.quorate.sim.cluster.feed.FeedWorkload;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.story.Story;
 import io.quorate.sim.workload.Replies;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;

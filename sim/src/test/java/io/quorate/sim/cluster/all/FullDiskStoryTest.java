@@ -7,6 +7,7 @@ import io.quorate.core.commitlog.DiskState;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.harness.Draws;
+import io.quorate.sim.cluster.story.Story;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

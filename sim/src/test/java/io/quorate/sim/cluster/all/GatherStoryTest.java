@@ -15,12 +15,15 @@ import io.quorate.core.rule.Rules;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.sim.cluster.node.NodeCall;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.story.Story;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.workload.Replies;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -91,6 +94,27 @@ class GatherStoryTest {
         };
         story.accept(Rules.ALL);
         assertThatThrownBy(() -> story.accept(Rules.without(rule))).isInstanceOf(AssertionError.class);
+    }
+
+    @Test
+    void fewKeysAmongMuchDataAreGatheredInShortSteps() {
+        Story story = story(Rules.ALL, 1);
+        for (int i = 0; i < 256; i++) story.ask("SET other" + i + " " + "v".repeat(1_000));
+        story.pass(15); // the partitions are measured
+        Set<Integer> reached = new TreeSet<>();
+        story.run.onMetadata((_, after) -> reached.add(after.placements()
+                .byId()
+                .firstEntry()
+                .getValue()
+                .spans()
+                .gathered()
+                .reachedSlot()));
+
+        gather(story, "ADD default ab");
+
+        story.await(() -> !story.spans().gathered().isChanging());
+        assertThat(reached).hasSizeGreaterThan(32);
+        assertHas(story, KEYS);
     }
 
     private static void saltedKeysStay(Rules rules) {

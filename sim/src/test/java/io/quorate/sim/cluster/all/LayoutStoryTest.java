@@ -16,12 +16,14 @@ import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Spreading;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.node.SimThread;
+import io.quorate.sim.cluster.story.Story;
 import io.quorate.sim.workload.Replies;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -194,6 +196,26 @@ class LayoutStoryTest {
         assertThat(story.spans().owners()).hasSize(2).allMatch(its -> its.span().slotCount() == HashSlot.COUNT / 2);
         assertThat(steps).hasSize(4);
         assertThat(Replies.number(story.ask("EXISTS" + keys))).isEqualTo(150);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"150, true", "600, false"})
+    void aSplitGivesWayToClientsUnlessItsPartitionIsOvergrown(int keyCount, boolean rests) {
+        Story story = Story.of(Rules.ALL.with(new Scaled(1 << 15, 1)), LayoutPolicy.USUAL, 1);
+        assertThat(new Load(story, Story.SECOND / 50, _ -> "GET k1,INCR hot")
+                        .atEachShard(3)
+                        .rateOver(3))
+                .isPositive();
+        story.ask("MSET"
+                + IntStream.range(0, keyCount).mapToObj(i -> " k" + i + " v").collect(Collectors.joining()));
+        BooleanSupplier isResting = () -> story.run
+                .fleet()
+                .processes()
+                .anyMatch(its -> its.runtime().loads().bandwidth().restNanos() > 0);
+
+        story.await(() -> isResting.getAsBoolean() || story.spans().owners().size() > 1, Story.SECOND / 1_000);
+
+        assertThat(isResting.getAsBoolean()).isEqualTo(rests);
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.harness.Draws;
+import io.quorate.sim.cluster.story.Story;
 import org.junit.jupiter.api.Test;
 
 /// Stories of transactions with commands about the client's own node.

@@ -12,6 +12,7 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.PipelineOrder;
 import io.quorate.sim.cluster.harness.Draws;
+import io.quorate.sim.cluster.story.Story;
 import io.quorate.sim.fault.WireMessage;
 import io.quorate.sim.workload.Replies;
 import java.nio.charset.StandardCharsets;

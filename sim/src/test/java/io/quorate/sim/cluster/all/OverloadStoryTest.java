@@ -11,6 +11,7 @@ import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.node.Callers;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.story.Story;
 import io.quorate.sim.workload.Replies;
 import java.time.Duration;
 import java.util.ArrayList;

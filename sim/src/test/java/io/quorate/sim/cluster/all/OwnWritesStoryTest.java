@@ -13,6 +13,7 @@ import io.quorate.core.shard.slots.TableMap;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.story.Story;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -7,6 +7,7 @@ import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.load.HotKeys;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.node.OpenConnection;
+import io.quorate.sim.cluster.story.Story;
 import io.quorate.sim.workload.Replies;
 import java.util.List;
 import java.util.Map;

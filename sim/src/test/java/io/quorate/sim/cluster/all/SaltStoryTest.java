@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.harness.Draws;
+import io.quorate.sim.cluster.story.Story;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

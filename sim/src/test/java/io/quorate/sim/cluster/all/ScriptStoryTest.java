@@ -7,6 +7,7 @@ import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.script.Script;
 import io.quorate.sim.cluster.harness.Draws;
+import io.quorate.sim.cluster.story.Story;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -18,6 +18,7 @@ import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.cluster.node.Convergence;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.node.SimShard;
+import io.quorate.sim.cluster.story.Story;
 import io.quorate.sim.workload.Replies;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.node.OpenConnection;
 import io.quorate.sim.cluster.node.SimShard;
+import io.quorate.sim.cluster.story.Story;
 import io.quorate.sim.workload.Replies;
 import java.util.ArrayList;
 import java.util.List;

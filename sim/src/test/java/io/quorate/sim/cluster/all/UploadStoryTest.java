@@ -24,6 +24,7 @@ import io.quorate.core.store.WriteSet;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.story.Story;
 import io.quorate.sim.run.Chance;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

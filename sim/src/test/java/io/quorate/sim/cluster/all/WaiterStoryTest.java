@@ -15,6 +15,7 @@ import io.quorate.core.shard.slots.TableMap;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.story.Story;
 import io.quorate.sim.workload.Replies;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.quorate.core.control.LayoutPolicy;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.node.NodeCluster;
+import io.quorate.sim.cluster.story.Story;
 import io.quorate.sim.workload.Replies;
 import java.util.ArrayList;
 import java.util.List;

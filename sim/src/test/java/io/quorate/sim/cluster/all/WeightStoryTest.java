@@ -10,6 +10,7 @@ import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.node.admin.MemberRequests;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.harness.Draws;
+import io.quorate.sim.cluster.story.Story;
 import io.quorate.sim.run.Chance;
 import java.time.Duration;
 import java.util.ArrayList;

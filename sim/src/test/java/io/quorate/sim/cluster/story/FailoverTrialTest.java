@@ -1,9 +1,9 @@
-package io.quorate.sim.cluster.log;
+package io.quorate.sim.cluster.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.sim.cluster.log.FailoverTrial.Failover;
-import io.quorate.sim.cluster.log.FailoverTrial.Trouble;
+import io.quorate.sim.cluster.story.FailoverTrial.Failover;
+import io.quorate.sim.cluster.story.FailoverTrial.Trouble;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.quorate.sim.cluster.log;
+package io.quorate.sim.cluster.story;
 
 import io.quorate.core.control.ControllerConfig;
 import io.quorate.core.node.metadata.NodeConfig;

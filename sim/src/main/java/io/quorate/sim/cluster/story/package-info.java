@@ -1,0 +1,9 @@
+/// Whole nodes that a test, a measurement or a scenario drives step by step, without a storm.
+///
+/// Begin at [Story].
+///
+/// May use `cluster.check`, `cluster.control`, `cluster.harness`, `cluster.node`, `core`, `machine`.
+@NullMarked
+package io.quorate.sim.cluster.story;
+
+import org.jspecify.annotations.NullMarked;
