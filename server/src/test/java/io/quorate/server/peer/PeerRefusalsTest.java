@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.core.identity.NodeId;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -140,6 +142,24 @@ class PeerRefusalsTest {
         assertThat(older.received()).isEmpty();
         assertThat(log.of("peer.refused-by"))
                 .anySatisfy(line -> assertThat(line).contains("reason=older-process", "n2#4"));
+    }
+
+    @Test
+    void aRestartedNodeWhoseTwoHandshakesCrossIsNotTakenForItsOlderProcess() throws IOException {
+        PeerNode one = open(node(1));
+        try (var port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                RawPeer older = RawPeer.dial(one).enter(2, port.getLocalPort());
+                RawPeer dialled = RawPeer.accept(port).restarted();
+                RawPeer newer = RawPeer.dial(one).restarted()) {
+            dialled.readHello().preamble().hello(2, port.getLocalPort()).expect(FrameKind.PROOF);
+            newer.enter(2, port.getLocalPort());
+            older.readAll();
+            dialled.frame(FrameKind.PROOF);
+
+            one.await(() -> one.links().getFirst().sendsSince().isPresent());
+            assertThat(log.of("peer.refused"))
+                    .noneMatch(line -> line.contains("address=127.0.0.1:" + port.getLocalPort() + " "));
+        }
     }
 
     @Test

@@ -23,6 +23,7 @@ final class RawPeer implements AutoCloseable {
     private final DataInputStream in;
     private final OutputStream out;
     private NodeId id = new NodeId(0);
+    private long start = 1;
     private byte[] hello = {};
     private byte[] otherHello = {};
 
@@ -63,9 +64,15 @@ final class RawPeer implements AutoCloseable {
         return out.array();
     }
 
+    /// Speaks for the next process of its node.
+    RawPeer restarted() {
+        start++;
+        return this;
+    }
+
     RawPeer hello(long node, int port) throws IOException {
         id = new NodeId(node);
-        hello = helloOf(node, port, false);
+        hello = helloOf(new ProcessId(id, start), port, false, Hello.Use.ALL);
         return frame(FrameKind.HELLO, hello);
     }
 
@@ -74,11 +81,22 @@ final class RawPeer implements AutoCloseable {
     }
 
     static byte[] helloOf(long node, int port, boolean hasPassword, Hello.Use use) {
+        return helloOf(new ProcessId(new NodeId(node), 1), port, hasPassword, use);
+    }
+
+    private static byte[] helloOf(ProcessId process, int port, boolean hasPassword, Hello.Use use) {
+        long node = process.node().value();
         var endpoint = new Endpoint("127.0.0.1", port);
         var description = new Description("n" + node, new Addresses(endpoint, endpoint, endpoint).entries(), "", 1);
-        var newcomer = new Newcomer(new ProcessId(new NodeId(node), 1), description);
+        var newcomer = new Newcomer(process, description);
         var introduction = new Introduction(newcomer, List.of(), new Introduction.State.Settled(PeerNode.CLUSTER));
-        return new Hello(node * 31, new byte[Hello.NONCE_BYTES], hasPassword, introduction, use, Hello.Secrets.UNKNOWN)
+        return new Hello(
+                        node * 31 + process.start() - 1,
+                        new byte[Hello.NONCE_BYTES],
+                        hasPassword,
+                        introduction,
+                        use,
+                        Hello.Secrets.UNKNOWN)
                 .encode();
     }
 
