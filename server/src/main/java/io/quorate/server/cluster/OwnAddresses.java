@@ -84,11 +84,15 @@ public record OwnAddresses(Addresses own, List<Endpoint> list, boolean isPool) {
                 .filter(entry -> entry.port() == peerPort && isOfThisMachine(entry.host()))
                 .toList();
         String listening = configuration.get(Keys.HOST);
+        // A node that was told to listen on one address is not reached at another one of its machine.
+        boolean isBound = !isWildcard(listening)
+                && !listening.equals(Configuration.defaults().get(Keys.HOST));
         String host = listed.stream()
                 .map(Endpoint::host)
                 .filter(entry -> isSame(entry, listening))
                 .findFirst()
-                .orElseGet(() -> only(listed).map(Endpoint::host).orElse(listening));
+                .orElseGet(() ->
+                        isBound ? listening : only(listed).map(Endpoint::host).orElse(listening));
         if (isWildcard(host)) {
             throw new ConfigurationException("advertise: not set, and host " + host
                     + " means all addresses of this machine: set the one that the other nodes use");

@@ -64,6 +64,12 @@ class OwnAddressesTest {
                         + " advertise to the one of this node)");
     }
 
+    @Test
+    void aNodeThatJoinsOthersOnItsMachineKeepsItsOwnAddress() {
+        for (String join : List.of("join=127.0.0.2", "join=127.0.0.2,127.0.0.3"))
+            assertThat(of(join, "host=127.0.0.4").own().peer()).isEqualTo(new Endpoint("127.0.0.4", 16_379));
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
