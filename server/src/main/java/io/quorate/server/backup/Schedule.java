@@ -56,7 +56,8 @@ public final class Schedule {
     public record State(long newestMillis, Optional<String> alarm) {}
 
     /// @param millis 0 if the owner has no backup
-    private record Newest(String name, long millis) {}
+    /// @param begunCount the objects of a later backup, which another node has begun and not completed
+    private record Newest(String name, long millis, long begunCount) {}
 
     private final S3Backups backups;
     private final Owner owner;
@@ -72,6 +73,8 @@ public final class Schedule {
     private long sinceMillis;
     private long newestMillis;
     private long lookedMillis;
+    private long attemptedMillis;
+    private long begunCount;
     private String failure = "";
     private boolean isBusy;
 
@@ -135,20 +138,27 @@ public final class Schedule {
     private void look(S3Address place, long every) {
         isBusy = true;
         S3Backups.Work<String> naming = owner.name();
-        long latest = clock.getAsLong() + every;
+        long now = clock.getAsLong();
+        boolean wasInCharge = owner.isInCharge();
+        long othersFrom = wasInCharge ? Math.max(now - now % every - 1_000, attemptedMillis + 1) : Long.MAX_VALUE;
         backups.aside(
-                () -> newest(place, naming.run(), latest),
+                () -> newest(place, naming.run(), othersFrom, now + every),
                 newest -> {
                     newestMillis = newest.millis();
                     if (!owner.isInCharge()) litter = Optional.empty();
-                    long now = clock.getAsLong();
-                    if (isDue(now, every) && owner.isInCharge()) make(place, newest.name(), now - now % 1_000);
+                    // A former controller goes on with its backup. A second one would double the load on all nodes.
+                    boolean isUnderWay = newest.begunCount() > 0 && newest.begunCount() != begunCount;
+                    begunCount = newest.begunCount();
+                    long then = clock.getAsLong();
+                    if (isDue(then, every) && wasInCharge && owner.isInCharge() && !isUnderWay)
+                        make(place, newest.name(), then - then % 1_000);
                     else end("");
                 },
                 this::end);
     }
 
     private void make(S3Address place, String name, long millis) {
+        attemptedMillis = millis;
         owner.backUp(place.below(folder(millis, name)), outcome -> {
             switch (outcome) {
                 case OrderedStore.Outcome.Failed(String why) -> {
@@ -185,11 +195,17 @@ public final class Schedule {
 
     // ---- On the threads for S3 ----
 
+    /// @param othersFrom the time from which an incomplete backup may be under way on another node
     /// @param latest a backup after this time was made by a wrong clock, and must not hold the next ones off
-    private Newest newest(S3Address place, String name, long latest) throws IOException {
-        for (long millis : times(place, name))
-            if (millis <= latest && at(place, millis, name).isComplete()) return new Newest(name, millis);
-        return new Newest(name, 0);
+    private Newest newest(S3Address place, String name, long othersFrom, long latest) throws IOException {
+        long count = 0;
+        for (long millis : times(place, name)) {
+            if (millis > latest) continue;
+            StoredBackup backup = at(place, millis, name);
+            if (backup.isComplete()) return new Newest(name, millis, count);
+            if (millis >= othersFrom) count += backup.objectCount();
+        }
+        return new Newest(name, 0, count);
     }
 
     /// Deletes the backups before the newest that are not to be kept.

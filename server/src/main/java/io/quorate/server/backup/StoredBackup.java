@@ -37,6 +37,12 @@ record StoredBackup(Bucket bucket, S3Address place) {
         return names.contains(INVENTORY);
     }
 
+    long objectCount() throws IOException {
+        long[] count = {0};
+        bucket.list(place, "", _ -> count[0]++);
+        return count[0];
+    }
+
     void putRows(String name, byte[] rows) throws IOException {
         loadCompression();
         try (var compressor = new ZstdCompressCtx().setLevel(LEVEL).setChecksum(true)) {
