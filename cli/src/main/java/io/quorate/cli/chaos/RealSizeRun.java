@@ -35,6 +35,16 @@ public final class RealSizeRun {
     /// The data of which each of five nodes holds three times its memory.
     public static final int USUAL_DATA_MEGABYTES = 5 * MEMORY_MEGABYTES;
 
+    /// The flags that `dist/node-options.sh` gives a node of that size. They spare it most full collections.
+    private static final List<String> SMALL_NODE = List.of(
+            "-Xmn48m",
+            "-XX:SurvivorRatio=3",
+            "-XX:TargetSurvivorRatio=90",
+            "-XX:MaxTenuringThreshold=2",
+            "-Dquorate.unreported-heap-bytes=" + (48 << 20) / 10,
+            "-XX:MetaspaceSize=64m",
+            "-XX:TrimNativeHeapInterval=10000");
+
     private static final int NODES = 5;
     private static final int WATCHED = 0;
     private static final int FAULTS_A_ROUND = 3;
@@ -90,8 +100,8 @@ public final class RealSizeRun {
 
     private ClusterProcesses start(Surroundings around, S3Server backups) throws IOException {
         List<String> flags = new ArrayList<>(Resources.MEASURABLE);
-        flags.addAll(List.of(
-                "-Dquorate.memory=" + MEMORY_MEGABYTES + "m", "-Xmx" + MEMORY_MEGABYTES * 2 / 5 + "m", "-Xmn48m"));
+        flags.addAll(List.of("-Dquorate.memory=" + MEMORY_MEGABYTES + "m", "-Xmx" + MEMORY_MEGABYTES * 2 / 5 + "m"));
+        flags.addAll(SMALL_NODE);
         backups.properties().forEach((name, value) -> flags.add("-D" + name + "=" + value));
         List<String> options = List.of(
                 "--set=shards=2",
