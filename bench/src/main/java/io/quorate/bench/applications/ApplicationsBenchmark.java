@@ -4,6 +4,7 @@ import io.quorate.bench.figures.Calm;
 import io.quorate.bench.figures.FigureTable;
 import io.quorate.bench.figures.Figures;
 import io.quorate.bench.figures.Machine;
+import io.quorate.bench.figures.Reading;
 import io.quorate.bench.figures.Sample;
 import io.quorate.bench.peer.ServerCommand;
 import io.quorate.bench.peer.ServerProcess;
@@ -70,6 +71,23 @@ public final class ApplicationsBenchmark {
             print(report, layouts);
         }
         return !hasFailed;
+    }
+
+    /// The results of [#run].
+    public List<Reading> readings() {
+        return options.rows().stream()
+                .flatMap(row -> rates.readings(row).stream())
+                .toList();
+    }
+
+    /// Installs the packages of Node.js, and names each application that still cannot run, with its remedy.
+    public List<String> missing() throws IOException, InterruptedException {
+        List<String> missing = new ArrayList<>();
+        for (ApplicationRow row : options.rows())
+            new Programs(options.scripts())
+                    .prepare(row)
+                    .ifPresent(remedy -> missing.add(Names.of(row) + ": " + remedy));
+        return missing;
     }
 
     private List<ApplicationRow> installedRows() throws IOException, InterruptedException {

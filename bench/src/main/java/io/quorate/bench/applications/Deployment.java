@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /// The three running servers of a store.
 ///
@@ -31,10 +30,7 @@ record Deployment(List<ServerProcess> servers, ServerProcess entry, Optional<Loc
         try {
             // Always a follower: otherwise chance would decide which store has to forward its requests.
             int entry = cluster.parts(TABLE).getFirst().leader().equals("n1") ? 2 : 1;
-            return new Deployment(
-                    IntStream.rangeClosed(1, NODES).mapToObj(cluster::node).toList(),
-                    cluster.node(entry),
-                    Optional.of(cluster));
+            return new Deployment(cluster.nodes(), cluster.node(entry), Optional.of(cluster));
         } catch (IOException failure) {
             cluster.close();
             throw failure;

@@ -2,6 +2,7 @@ package io.quorate.bench.applications;
 
 import io.quorate.bench.figures.FigureTable;
 import io.quorate.bench.figures.Figures;
+import io.quorate.bench.figures.Reading;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -35,6 +36,16 @@ final class Rates {
             table.add(cells);
         });
         return table;
+    }
+
+    /// The median of each store that has run a row. The default cluster stands for Quorate.
+    List<Reading> readings(ApplicationRow row) {
+        return rows.getOrDefault(row.title(), Map.of()).entrySet().stream()
+                .map(its -> Reading.of(
+                        Names.of(row),
+                        its.getKey() == Layout.DEFAULT ? Reading.QUORATE : Names.of(its.getKey()),
+                        median(its.getValue())))
+                .toList();
     }
 
     /// The median; of an even number of rates the lower one, and of none NaN.

@@ -3,6 +3,7 @@ package io.quorate.bench.cluster;
 import io.quorate.bench.figures.Calm;
 import io.quorate.bench.figures.Figures;
 import io.quorate.bench.figures.Machine;
+import io.quorate.bench.figures.Reading;
 import io.quorate.bench.figures.Sample;
 import io.quorate.bench.figures.Series;
 import io.quorate.bench.peer.ServerProcess;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
@@ -78,6 +80,11 @@ public final class ClusterBenchmark {
             if (!outcomes.isEmpty()) print(report);
         }
         return new ClusterTables(outcomes).isGood();
+    }
+
+    /// The results of [#run].
+    public List<Reading> readings() {
+        return outcomes.stream().flatMap(ClusterOutcome::readings).toList();
     }
 
     private static void checkBaseline(String script, List<ClusterRow> rows) {
@@ -241,7 +248,9 @@ public final class ClusterBenchmark {
             store.measure(
                     new Load(operation, 64, Math.min(load.pipeline(), 16), load.isByKey()),
                     Duration.ZERO,
-                    options.warmUp(),
+                    contender.runsJava()
+                            ? options.warmUp()
+                            : Collections.min(List.of(options.warmUp(), WINDOW_WARM_UP)),
                     0);
         }
         return true;
@@ -277,7 +286,7 @@ public final class ClusterBenchmark {
                         + " windows per row and store: %d of %.1f s, in turn, after %.1f s of warm-up%n%n",
                 bullet,
                 options.nodes(),
-                QuorateNodes.PARTITIONS * (1 + options.idleTables()),
+                QuorateTables.PARTITIONS * (1 + options.idleTables()),
                 options.keys(),
                 options.valueBytes(),
                 options.repeats(),

@@ -40,9 +40,9 @@ public record ClusterOptions(
     public ClusterOptions {
         only = List.copyOf(only);
         if (nodes < 1) throw new IllegalArgumentException("nodes: " + nodes + " (must be at least 1)");
-        if (idleTables < 0 || idleTables > QuorateNodes.IDLE_TABLES_MAX) {
+        if (idleTables < 0 || idleTables > QuorateTables.IDLE_TABLES_MAX) {
             throw new IllegalArgumentException(
-                    "idle tables: " + idleTables + " (must be 0 to " + QuorateNodes.IDLE_TABLES_MAX + ")");
+                    "idle tables: " + idleTables + " (must be 0 to " + QuorateTables.IDLE_TABLES_MAX + ")");
         }
         if (repeats < 1) throw new IllegalArgumentException("repeats: " + repeats + " (must be at least 1)");
         if (kills < 1) throw new IllegalArgumentException("kills: " + kills + " (must be at least 1)");

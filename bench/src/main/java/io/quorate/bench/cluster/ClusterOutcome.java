@@ -1,9 +1,11 @@
 package io.quorate.bench.cluster;
 
 import io.quorate.bench.figures.Aim;
+import io.quorate.bench.figures.Reading;
 import io.quorate.bench.figures.Series;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.stream.Stream;
 
 /// The results of one row.
 sealed interface ClusterOutcome {
@@ -11,6 +13,21 @@ sealed interface ClusterOutcome {
 
     /// True if a target was judged and missed, or a reply was wrong.
     boolean isMissed();
+
+    /// The result of each store; of an observation its first figure.
+    default Stream<Reading> readings() {
+        return switch (this) {
+            case Loaded loaded ->
+                loaded.series.entrySet().stream()
+                        .map(its -> Reading.of(name(), its.getKey().title(), its.getValue()));
+            case Observed observed ->
+                observed.figures.entrySet().stream()
+                        .map(its -> Reading.of(
+                                name(),
+                                its.getKey().title(),
+                                its.getValue().getFirst().value()));
+        };
+    }
 
     /// The results of a load.
     ///

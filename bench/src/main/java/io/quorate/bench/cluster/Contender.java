@@ -69,6 +69,11 @@ enum Contender {
         return this == ETCD || this == REDISSON || this == HAZELCAST || needsCassandra();
     }
 
+    /// True if the store or its client has code to compile, and so needs a long warm-up.
+    boolean runsJava() {
+        return program.isEmpty() || needsJavaClients();
+    }
+
     /// True if the project `bench/cassandra` is needed to start the store.
     boolean needsCassandra() {
         return this == CASSANDRA_BATCH || this == CASSANDRA_PERIODIC;
@@ -110,7 +115,7 @@ enum Contender {
                     QUORATE_WITHOUT_ONCE,
                     QUORATE_WRITES,
                     QUORATE_BY_KEY,
-                    BASELINE -> QuorateNodes.start(settings);
+                    BASELINE -> QuorateTables.start(settings);
             case ETCD -> EtcdNodes.start(settings);
             case REDIS_FSYNC -> RedisNodes.replicated(Durability.FSYNC, settings);
             case REDIS_BUFFERED -> RedisNodes.replicated(Durability.BUFFERED, settings);

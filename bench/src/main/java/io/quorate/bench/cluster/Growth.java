@@ -29,7 +29,7 @@ final class Growth {
     /// @param idleTables see [ClusterOptions]
     record Shape(int nodes, int idleTables) {
         String text() {
-            int partitions = QuorateNodes.PARTITIONS * (1 + idleTables);
+            int partitions = QuorateTables.PARTITIONS * (1 + idleTables);
             return String.format(Locale.ROOT, "%d nodes and %,d partitions", nodes, partitions);
         }
     }

@@ -116,6 +116,10 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
+    public List<ServerProcess> nodes() {
+        return List.copyOf(servers);
+    }
+
     /// @param number from 1
     public ServerProcess node(int number) {
         return servers.get(number - 1);
@@ -155,9 +159,21 @@ public final class LocalCluster implements AutoCloseable {
 
     /// The direct port of each node with the keys that it leads, once all nodes lead some.
     public List<Share> directShares(KeySpace keys) throws IOException {
-        var first = new InetSocketAddress(InetAddress.getLoopbackAddress(), directPorts.getFirst());
-        Launch.await("leads on all nodes", () -> SlotMap.of(first).isWhole(servers.size()));
-        return SlotMap.of(first).shares(keys);
+        awaitLeads();
+        return slots().shares(keys);
+    }
+
+    void awaitLeads() throws IOException {
+        Launch.await("leads on all nodes", () -> slots().isWhole(servers.size()));
+    }
+
+    SlotMap slots() throws IOException {
+        return SlotMap.of(direct(servers.getFirst()));
+    }
+
+    /// The address of a node's direct port.
+    InetSocketAddress direct(ServerProcess node) {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), directPorts.get(servers.indexOf(node)));
     }
 
     private HttpURLConnection admin(int number, String page) throws IOException {

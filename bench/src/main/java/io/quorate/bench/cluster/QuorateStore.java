@@ -5,7 +5,6 @@ import io.quorate.bench.figures.Sample;
 import io.quorate.bench.peer.ServerProcess;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -25,18 +24,17 @@ final class QuorateStore implements Store {
             Map.of(Load.Operation.BUFFERED_WRITE_FROM_JAVA, "lettuce", Load.Operation.LOCK, "quorate-lock");
 
     private final RespStore resp;
-    private final List<Integer> directPorts;
+    private final LocalCluster cluster;
     private final String bufferedPrefix;
     private final Settings settings;
     private final Set<LeaderlessTable> created = EnumSet.noneOf(LeaderlessTable.class);
     private final Map<String, JavaClient> javaClients = new TreeMap<>();
     private boolean isByKey;
 
-    /// @param directPorts direct ports of the nodes, in the order of the servers
     /// @param bufferedPrefix prefix of the keys in a table with `durability=buffered`
-    QuorateStore(RespStore resp, List<Integer> directPorts, String bufferedPrefix, Settings settings) {
+    QuorateStore(RespStore resp, LocalCluster cluster, String bufferedPrefix, Settings settings) {
         this.resp = resp;
-        this.directPorts = directPorts;
+        this.cluster = cluster;
         this.bufferedPrefix = bufferedPrefix;
         this.settings = settings;
     }
@@ -84,7 +82,8 @@ final class QuorateStore implements Store {
     private JavaClient javaClient(String name) throws IOException {
         JavaClient open = javaClients.get(name);
         if (open == null) {
-            List<InetSocketAddress> nodes = servers().stream().map(this::direct).toList();
+            List<InetSocketAddress> nodes =
+                    servers().stream().map(cluster::direct).toList();
             open = new JavaClient(settings.javaClients(), name, nodes, bufferedPrefix, settings);
             javaClients.put(name, open);
         }
@@ -93,12 +92,7 @@ final class QuorateStore implements Store {
 
     @Override
     public Failover.Watched failover() {
-        return new RespFailover(servers(), this::direct, ServerProcess::isServing);
-    }
-
-    private InetSocketAddress direct(ServerProcess server) {
-        int port = directPorts.get(servers().indexOf(server));
-        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        return new RespFailover(servers(), cluster::direct, ServerProcess::isServing);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorate.bench.single;
 import io.quorate.bench.figures.Calm;
 import io.quorate.bench.figures.Figures;
 import io.quorate.bench.figures.Machine;
+import io.quorate.bench.figures.Reading;
 import io.quorate.bench.load.KeySpace;
 import io.quorate.bench.load.Request;
 import io.quorate.bench.peer.Durability;
@@ -34,6 +35,7 @@ public final class PeerBenchmark {
     private final long keyCount;
     private final List<PeerRow> rows;
     private final PeerTable table = new PeerTable();
+    private final List<Reading> readings = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final List<ServerProcess> servers = new ArrayList<>();
 
@@ -74,6 +76,11 @@ public final class PeerBenchmark {
             if (!table.isEmpty()) print(report);
         }
         return table.isGood();
+    }
+
+    /// The results of [#run].
+    public List<Reading> readings() {
+        return List.copyOf(readings);
     }
 
     private List<ServerCommand> commands() throws InterruptedException {
@@ -119,6 +126,8 @@ public final class PeerBenchmark {
             }
         }
         table.add(row, all);
+        for (PeerTable.Runs runs : all)
+            readings.add(Reading.of("peers " + row.command(), runs.server(), runs.series()));
     }
 
     private RedisBenchmark.Result send(ServerProcess server, PeerRow row, Duration window)

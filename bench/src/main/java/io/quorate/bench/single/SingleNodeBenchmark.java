@@ -4,6 +4,7 @@ import io.quorate.bench.figures.Calm;
 import io.quorate.bench.figures.Figures;
 import io.quorate.bench.figures.Gauge;
 import io.quorate.bench.figures.Machine;
+import io.quorate.bench.figures.Reading;
 import io.quorate.bench.figures.Sample;
 import io.quorate.bench.figures.Series;
 import io.quorate.bench.load.KeySpace;
@@ -118,6 +119,13 @@ public final class SingleNodeBenchmark {
             if (!outcomes.isEmpty() || !costs.isEmpty()) print(report);
         }
         return table().isGood() && isFastBesideStore && costs.isGood();
+    }
+
+    /// The results of [#run]; memory is in megabytes.
+    public List<Reading> readings() {
+        return outcomes.stream()
+                .flatMap(outcome -> outcome.readings(this::name))
+                .toList();
     }
 
     private List<SingleNodeRow> selectedRows() {

@@ -1,12 +1,15 @@
 package io.quorate.bench.single;
 
 import io.quorate.bench.figures.Aim;
+import io.quorate.bench.figures.Reading;
 import io.quorate.bench.figures.Sample;
 import io.quorate.bench.figures.Series;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /// The results of one row.
 sealed interface SingleNodeOutcome {
@@ -59,6 +62,16 @@ sealed interface SingleNodeOutcome {
                 Long ofSide = bytes.get(side);
                 yield ofSide == null ? Double.NaN : ofSide / 1e6;
             }
+        };
+    }
+
+    default Stream<Reading> readings(Function<Side, String> names) {
+        return switch (this) {
+            case Loaded(SingleNodeRow row, Map<Side, Series> series) ->
+                series.entrySet().stream()
+                        .map(its -> Reading.of(row.name(), names.apply(its.getKey()), its.getValue()));
+            case Resident(SingleNodeRow row, Map<Side, Long> bytes) ->
+                bytes.keySet().stream().map(side -> Reading.of(row.name(), names.apply(side), residentMegabytes(side)));
         };
     }
 
