@@ -1,6 +1,7 @@
 package io.quorate.cli.cluster;
 
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
@@ -13,6 +14,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// `quorate start` as a child process, with the same Java as this process, and the same class path unless another
@@ -93,16 +96,37 @@ public final class NodeProcess {
             Path log,
             Consumer<NodeProcess> ended)
             throws IOException {
+        var arguments = new ArrayList<>(flags());
+        arguments.addAll(flags);
+        arguments.addAll(List.of("-cp", withoutTools(classPath), MAIN, "start", "--until-input-ends"));
+        arguments.addAll(options);
+        return launch(before, arguments, log, log, ended);
+    }
+
+    /// A class path without the jars that the launchers add for every command but `start`.
+    static String withoutTools(String classPath) {
+        return Stream.of(classPath.split(File.pathSeparator, -1))
+                .filter(entry -> !entry.matches(".*/tools/[^/]+\\.jar"))
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /// Starts any command, with no JVM flags but those among the arguments. The caller has to end it.
+    ///
+    /// @param arguments those of `java`
+    /// @param errors file to which standard error is appended
+    public static NodeProcess run(List<String> arguments, Path log, Path errors) throws IOException {
+        return launch(List.of(), arguments, log, errors, _ -> {});
+    }
+
+    private static NodeProcess launch(
+            List<String> before, List<String> arguments, Path log, Path errors, Consumer<NodeProcess> ended)
+            throws IOException {
         var command = new ArrayList<>(before);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(flags());
-        command.addAll(flags);
-        command.addAll(List.of("-cp", classPath, MAIN, "start"));
-        command.add("--until-input-ends");
-        command.addAll(options);
+        command.addAll(arguments);
         var process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()))
                 .start();
         var node = new NodeProcess(process, log);
         var _ = process.onExit().thenAccept(_ -> {
@@ -163,11 +187,16 @@ public final class NodeProcess {
         process.destroy();
     }
 
+    /// Waits for the end of the process, but no longer than a time.
+    public boolean endsWithin(long millis) throws InterruptedException {
+        return process.waitFor(millis, TimeUnit.MILLISECONDS);
+    }
+
     /// Waits until the process has ended, and kills it if that takes too long.
     ///
     /// @return whether it ended by itself
     public boolean awaitEnd(long millisMax) throws InterruptedException {
-        if (process.waitFor(millisMax, TimeUnit.MILLISECONDS)) return true;
+        if (endsWithin(millisMax)) return true;
         kill();
         return false;
     }

@@ -4,21 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.cli.cluster.S3Server;
+import io.quorate.core.store.OrderedStore;
 import io.quorate.server.Node;
 import io.quorate.server.QuorateCluster;
 import io.quorate.server.StartException;
+import io.quorate.server.backup.S3Backups;
 import io.quorate.server.backup.S3Restore;
+import io.quorate.server.backup.Schedule;
 import io.quorate.server.client.RespClient;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.S3Address;
 import io.quorate.server.config.Sources;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.jspecify.annotations.Nullable;
@@ -282,6 +289,47 @@ class S3BackupTest {
             assertThat(complete()).containsAll(ofLostDisk);
         } finally {
             stop(empty);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aScheduleWaitsForTheBackupOfAFormerControllerWhileThatGrows() throws InterruptedException {
+        var answers = new LinkedBlockingQueue<Runnable>();
+        var clock = new AtomicLong(Instant.parse("2001-01-01T00:00:00Z").toEpochMilli());
+        var owner = new NewController(new ArrayList<>());
+        try (var backups = new S3Backups(answers::add)) {
+            var schedule = new Schedule(backups, owner, clock::get);
+            for (int minute = 1; minute <= 4; minute++) {
+                assertThat(owner.begun()).isEmpty();
+                if (minute < 4) s3.put("handed/2001-01-01T00-00-00Z-5f3a/rows/" + minute, new byte[] {1});
+                clock.addAndGet(60_000);
+                schedule.tick();
+                answers.take().run();
+            }
+        }
+        assertThat(owner.begun()).containsExactly(at("handed/2001-01-01T00-04-00Z-5f3a"));
+    }
+
+    private record NewController(List<String> begun) implements Schedule.Owner {
+        @Override
+        public Configuration configuration() {
+            return Sources.set(Sources.set(Configuration.defaults(), "backup.to=" + at("handed")), "backup.every=1h");
+        }
+
+        @Override
+        public S3Backups.Work<String> name() {
+            return () -> "5f3a";
+        }
+
+        @Override
+        public boolean isInCharge() {
+            return true;
+        }
+
+        @Override
+        public void backUp(S3Address place, Consumer<OrderedStore.Outcome> then) {
+            begun.add(place.toString());
         }
     }
 }

@@ -68,9 +68,9 @@ public final class ClassArchive implements BeforeAllCallback, BeforeEachCallback
         Files.createDirectories(folder);
         packClassPath(folder);
         List<String> flags = List.of("-XX:AOTCacheOutput=" + archive);
-        try (var node = NodeProcess.run(Training.class, flags, folder.toString())) {
+        try (var node = Invocation.run(Training.class, flags, folder.toString())) {
             node.awaitLine(line -> line.contains("node.ready") && line.contains("data=" + folder + "/data"));
-            node.terminateWithOutput(); // the JVM writes the cache at its end, and dies of a closed pipe
+            node.terminate(); // the JVM writes the cache at its end
             node.awaitEnd();
             assertThat(archive).as(node.output()).exists();
         }

@@ -111,7 +111,7 @@ class DevTest {
     @Tag("slow")
     void aTakenPortIsOneLine() throws Exception {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var dev = NodeProcess.run(
+                var dev = Invocation.run(
                         List.of(),
                         "dev",
                         "--nodes=1",
@@ -123,24 +123,24 @@ class DevTest {
         }
     }
 
-    private NodeProcess dev(String... options) throws IOException {
+    private Invocation dev(String... options) throws IOException {
         List<String> words = new ArrayList<>(List.of("dev", "--data", folder.toString()));
         words.addAll(List.of(options));
-        return NodeProcess.run(List.of(), words.toArray(String[]::new));
+        return Invocation.run(List.of(), words.toArray(String[]::new));
     }
 
     /// The output in the second terminal.
     private String said(int status, String... words) throws IOException {
         List<String> all = new ArrayList<>(List.of("dev", "--data", folder.toString()));
         all.addAll(List.of(words));
-        try (var second = NodeProcess.run(List.of(), all.toArray(String[]::new))) {
+        try (var second = Invocation.run(List.of(), all.toArray(String[]::new))) {
             assertThat(second.awaitEnd()).as(second::output).isEqualTo(status);
             return second.output();
         }
     }
 
     /// The lines of the table, once the cluster is ready.
-    private static List<String[]> nodes(NodeProcess dev, int count) throws IOException {
+    private static List<String[]> nodes(Invocation dev, int count) throws IOException {
         List<String[]> nodes = new ArrayList<>();
         for (int i = 1; i <= count; i++) {
             String name = "n" + i + " ";

@@ -59,7 +59,7 @@ class HostNamesTest {
                 folder.resolve("hosts"), "127.0.35.9 n1.test n2.test\n127.0.35.1 n1.test\n" + second + " n2.test\n");
     }
 
-    private NodeProcess start(String name, String host) throws IOException {
+    private Invocation start(String name, String host) throws IOException {
         return run(
                 "start",
                 "--name",
@@ -80,7 +80,7 @@ class HostNamesTest {
                 "" + peerPort);
     }
 
-    private NodeProcess run(String... words) throws IOException {
-        return NodeProcess.run(List.of("-Djdk.net.hosts.file=" + folder.resolve("hosts")), words);
+    private Invocation run(String... words) throws IOException {
+        return Invocation.run(List.of("-Djdk.net.hosts.file=" + folder.resolve("hosts")), words);
     }
 }

@@ -37,11 +37,11 @@ class RecoveryRunbookTest {
     private Path folder;
 
     private final Map<String, Ports> machines = new HashMap<>();
-    private final List<NodeProcess> nodes = new ArrayList<>();
+    private final List<Invocation> nodes = new ArrayList<>();
 
     @AfterEach
     void stopNodes() {
-        nodes.forEach(NodeProcess::close);
+        nodes.forEach(Invocation::close);
     }
 
     /// The reply to a request, which is repeated while nothing is done.
@@ -70,7 +70,7 @@ class RecoveryRunbookTest {
             held = (Long) ask(port, "LOCK", "{j}held", "100000000");
             session = sessionOfWrites(port);
             try (var refused =
-                    NodeProcess.run(List.of(), "recover", folder.resolve("n1").toString())) {
+                    Invocation.run(List.of(), "recover", folder.resolve("n1").toString())) {
                 assertThat(refused.awaitEnd()).isEqualTo(1);
                 assertThat(refused.output()).contains("stop the node first");
             }
@@ -95,7 +95,7 @@ class RecoveryRunbookTest {
 
         // An old node at the address of the new cluster's first node.
         Ports first = portsOf("10.0.0.1");
-        var stranger = NodeProcess.launch(
+        var stranger = Invocation.launch(
                 folder.resolve("n2"),
                 List.of(),
                 "--name",
@@ -129,7 +129,7 @@ class RecoveryRunbookTest {
                 .map(line -> line.strip().substring("quorate ".length()))
                 .toList();
         for (String command : commands) {
-            var process = NodeProcess.run(List.of(), onLoopback(command));
+            var process = Invocation.run(List.of(), onLoopback(command));
             if (command.startsWith("start ")) {
                 nodes.add(process);
                 process.port();
