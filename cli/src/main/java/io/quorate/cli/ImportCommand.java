@@ -86,7 +86,8 @@ final class ImportCommand implements Callable<Integer> {
             paramLabel = "FILE",
             description =
                     "File that records the progress, until all is copied (default: a file in ~/.local/state/quorate)."
-                            + " The folder imported-keys beside it remembers the copied keys for later runs.")
+                            + " The folder imported-keys beside it remembers the copied keys for later runs."
+                            + " With --follow, the progress is in the folder FILE.follow.")
     private @Nullable Path state;
 
     @Option(

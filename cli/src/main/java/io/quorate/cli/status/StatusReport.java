@@ -136,7 +136,8 @@ public final class StatusReport {
             newest = Math.max(newest, partition.epoch());
             if (partition.leader().filter(this::isThere).isEmpty()) leaderless.add(partition.name());
         }
-        String all = said.partitions().size() + " partitions, newest epoch " + newest;
+        String all = said.partitions().size() + (said.partitions().size() == 1 ? " partition" : " partitions")
+                + ", newest epoch " + newest;
         if (leaderless.isEmpty()) return all;
         String some = String.join(" ", leaderless.subList(0, Math.min(leaderless.size(), LEADERLESS_SHOWN)));
         return all + "; without a leader that is there: " + leaderless.size() + " (" + some
