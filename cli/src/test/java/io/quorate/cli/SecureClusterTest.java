@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.node.Invocation;
+import io.quorate.cli.node.Launched;
 import io.quorate.server.QuorateCluster;
 import io.quorate.server.StartException;
 import io.quorate.server.client.RespClient;
@@ -41,7 +41,7 @@ class SecureClusterTest {
     /// Below the ports that the system hands out, and away from those of `dev`.
     private static final int FIRST_BASE = 11_001;
 
-    private final List<Invocation> nodes = new ArrayList<>();
+    private final List<Launched> nodes = new ArrayList<>();
     private Path folder = Path.of("");
     private int base;
     private String lastCommand = "";
@@ -63,17 +63,17 @@ class SecureClusterTest {
         String printed = quorate("certs --dir certs/").out();
         for (String start : commands.subList(1, 4)) {
             assertThat(printed.replace(folder + "/", "")).contains(start.substring("./".length()));
-            nodes.add(Invocation.run(
+            nodes.add(Launched.run(
                     List.of(), words(start.replace("./quorate ", "").replace(" &", ""))));
         }
-        for (Invocation node : nodes) node.port();
+        for (Launched node : nodes) node.port();
         lastCommand = commands.getLast();
         assertThat(answer(lastCommand.replace("set greeting hello", "dbsize"))).isEqualTo("0");
     }
 
     @AfterAll
     void stop() {
-        nodes.forEach(Invocation::close);
+        nodes.forEach(Launched::close);
     }
 
     private static boolean isFreeBase(int base) {

@@ -6,7 +6,7 @@ import io.quorate.cli.applications.Application.Task;
 import io.quorate.cli.applications.RunningApplication.Account;
 import io.quorate.cli.clients.Packages;
 import io.quorate.cli.cluster.ClusterProcesses;
-import io.quorate.cli.node.Invocation;
+import io.quorate.cli.node.Launched;
 import io.quorate.cli.status.ClusterReport;
 import io.quorate.cli.status.ClusterReport.Partition;
 import io.quorate.core.partition.HashSlot;
@@ -56,7 +56,7 @@ class ApplicationsTest {
     @Tag("faults")
     void applicationsWorkOnOneNode() throws Exception {
         String data = folder.resolve("node").toString();
-        try (var node = Invocation.run(List.of(), "start", "--port", "0", "--admin-port", "-1", "--data", data);
+        try (var node = Launched.run(List.of(), "start", "--port", "0", "--admin-port", "-1", "--data", data);
                 var applications = Applications.start(Application.ALL, node.port(), node.port())) {
             applications.awaitDone(JOBS);
             assertThat(applications.finish()).allMatch(Account::isPerfect, "without a fault");

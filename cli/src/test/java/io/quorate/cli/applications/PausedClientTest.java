@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.cli.clients.Packages;
-import io.quorate.cli.node.Invocation;
+import io.quorate.cli.node.Launched;
 import io.quorate.core.command.RedisServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ class PausedClientTest {
     @Test
     void quorateRefusesTheLateWrite() throws Exception {
         String data = folder.resolve("node").toString();
-        try (var node = Invocation.run(List.of(), "start", "--port", "0", "--admin-port", "-1", "--data", data)) {
+        try (var node = Launched.run(List.of(), "start", "--port", "0", "--admin-port", "-1", "--data", data)) {
             Outcome outcome = play(node.port(), "fenced");
             assertThat(outcome.replyToA()).startsWith("FENCED nothing was done");
             assertThat(outcome.owner()).isEqualTo("B");

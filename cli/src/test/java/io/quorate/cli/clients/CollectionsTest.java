@@ -3,7 +3,7 @@ package io.quorate.cli.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lettuce.core.protocol.ProtocolVersion;
-import io.quorate.cli.node.Invocation;
+import io.quorate.cli.node.Launched;
 import io.quorate.core.command.RedisServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +61,7 @@ class CollectionsTest {
         """;
 
     private static RedisServer redis;
-    private static Invocation node;
+    private static Launched node;
 
     /// Ports of the servers that answer for all keys.
     private static List<Integer> plain;
@@ -73,7 +73,7 @@ class CollectionsTest {
         Scripts.install();
         redis = RedisServer.startFromPath(Files.createDirectory(folder.resolve("redis")));
         String data = folder.resolve("node").toString();
-        node = Invocation.run(List.of(), "start", "--port", "0", "--admin-port", "-1", "--data", data);
+        node = Launched.run(List.of(), "start", "--port", "0", "--admin-port", "-1", "--data", data);
         plain = List.of(redis.port(), node.port(), CLUSTER.nodes().port(0));
         direct = CLUSTER.nodes().directPort(0);
     }

@@ -8,7 +8,7 @@ import io.lettuce.core.support.caching.CacheAccessor;
 import io.lettuce.core.support.caching.CacheFrontend;
 import io.lettuce.core.support.caching.ClientSideCaching;
 import io.quorate.cli.cluster.ClusterProcesses;
-import io.quorate.cli.node.Invocation;
+import io.quorate.cli.node.Launched;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -98,7 +98,7 @@ class NearCachesTest {
     @Test
     void noOldValueStaysWhenAllKeysAreDeleted(@TempDir Path folder) throws Exception {
         Map<String, String> held = new ConcurrentHashMap<>();
-        try (var node = Invocation.run(
+        try (var node = Launched.run(
                         List.of(), "start", "--data", folder.toString(), "--port", "0", "--admin-port", "-1");
                 var writer = new RespClient(node.port());
                 var jedis = jedis(node.port());

@@ -3,7 +3,7 @@ package io.quorate.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Privileged;
-import io.quorate.cli.node.Invocation;
+import io.quorate.cli.node.Launched;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -166,10 +166,10 @@ class BankTest {
 
     private static OptionalLong sumOf(Path backup) throws IOException {
         String restored = backup + "-restored";
-        try (var restore = Invocation.run(List.of(), "restore", backup.toString(), restored)) {
+        try (var restore = Launched.run(List.of(), "restore", backup.toString(), restored)) {
             assertThat(restore.awaitEnd()).as(restore::output).isZero();
         }
-        try (var node = Invocation.run(List.of(), "start", "--port", "0", "--admin-port", "-1", "--data", restored);
+        try (var node = Launched.run(List.of(), "start", "--port", "0", "--admin-port", "-1", "--data", restored);
                 var client = new RespClient(node.port())) {
             return sum(client);
         }

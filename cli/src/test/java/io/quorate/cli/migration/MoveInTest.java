@@ -7,7 +7,7 @@ import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisURI;
 import io.quorate.cli.clients.Packages;
 import io.quorate.cli.cluster.ClusterProcesses;
-import io.quorate.cli.node.Invocation;
+import io.quorate.cli.node.Launched;
 import io.quorate.core.command.RedisServer;
 import io.quorate.server.client.RespClient;
 import io.quorate.server.config.FreePorts;
@@ -56,8 +56,8 @@ class MoveInTest {
         Packages.install("applications");
     }
 
-    private Invocation follow(int from, int to) throws IOException {
-        var process = Invocation.run(
+    private Launched follow(int from, int to) throws IOException {
+        var process = Launched.run(
                 List.of(),
                 "import",
                 "--from",
@@ -71,7 +71,7 @@ class MoveInTest {
         return process;
     }
 
-    private static void switchOver(Invocation following) {
+    private static void switchOver(Launched following) {
         following.terminate();
         assertThat(following.awaitEnd()).as(following::output).isZero();
         assertThat(following.output()).contains(" 0 differ");
@@ -135,7 +135,7 @@ class MoveInTest {
 
     private void assertExportLoads(int port, Map<String, String> expected) throws IOException {
         Path back = Files.createDirectory(folder.resolve("back"));
-        try (var export = Invocation.run(
+        try (var export = Launched.run(
                 List.of(),
                 "export",
                 "--from",
@@ -153,7 +153,7 @@ class MoveInTest {
     void allMastersOfARedisClusterAreFollowed() throws Exception {
         try (var low = clusterNode("low", "0", "8191");
                 var high = clusterNode("high", "8192", "16383");
-                var node = Invocation.start(folder.resolve("data"), List.of());
+                var node = Launched.start(folder.resolve("data"), List.of());
                 var one = new RespClient(low.port());
                 var other = new RespClient(high.port())) {
             one.call(

@@ -3,7 +3,7 @@ package io.quorate.cli.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.cli.node.Invocation;
+import io.quorate.cli.node.Launched;
 import io.quorate.cli.rdb.RdbWriter;
 import io.quorate.core.command.RedisServer;
 import io.quorate.server.client.RespClient;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class PeersTest {
     private static final String NEWEST = "QUORATE_NEWEST_REDIS";
-    private static @Nullable Invocation node;
+    private static @Nullable Launched node;
 
     @TempDir
     private Path folder;
@@ -43,7 +43,7 @@ class PeersTest {
 
     @BeforeAll
     static void start(@TempDir Path data) throws IOException {
-        node = Invocation.start(data, List.of(), "--set", "durability=buffered");
+        node = Launched.start(data, List.of(), "--set", "durability=buffered");
     }
 
     @AfterAll

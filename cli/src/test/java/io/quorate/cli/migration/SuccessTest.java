@@ -2,7 +2,7 @@ package io.quorate.cli.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.node.Invocation;
+import io.quorate.cli.node.Launched;
 import io.quorate.core.command.RedisServer;
 import io.quorate.server.client.RespClient;
 import io.quorate.server.config.FreePorts;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Status 0 of an import means that every key of the source is here, and that nothing else was harmed.
 @Tag("faults")
 class SuccessTest {
-    private static @Nullable Invocation node;
+    private static @Nullable Launched node;
 
     @TempDir
     private Path folder;
@@ -33,7 +33,7 @@ class SuccessTest {
 
     @BeforeAll
     static void start(@TempDir Path data) throws IOException {
-        node = Invocation.start(data, List.of(), "--set=durability=buffered", "--set=proto-max-bulk-len=1MiB");
+        node = Launched.start(data, List.of(), "--set=durability=buffered", "--set=proto-max-bulk-len=1MiB");
     }
 
     @AfterAll
@@ -255,31 +255,31 @@ class SuccessTest {
         return redis("--cluster-enabled", "yes", "--cluster-port", "" + FreePorts.next());
     }
 
-    private Invocation importing(RedisServer source, String... options) throws IOException {
+    private Launched importing(RedisServer source, String... options) throws IOException {
         return importing("127.0.0.1:" + source.port(), options);
     }
 
-    private Invocation importing(String from, String... options) throws IOException {
+    private Launched importing(String from, String... options) throws IOException {
         var words = new ArrayList<>(
                 List.of("import", "--from=" + from, "--to=127.0.0.1:" + port, "--state=" + folder + "/state"));
         words.addAll(List.of(options));
-        return Invocation.run(List.of(), words.toArray(String[]::new));
+        return Launched.run(List.of(), words.toArray(String[]::new));
     }
 
-    private Invocation follow(RedisServer source, String... options) throws IOException {
-        Invocation following = importing(
+    private Launched follow(RedisServer source, String... options) throws IOException {
+        Launched following = importing(
                 source, Stream.concat(Stream.of("--follow"), Stream.of(options)).toArray(String[]::new));
         following.awaitLine(line -> line.startsWith("caught up"));
         return following;
     }
 
-    private static String switchOver(Invocation following, int status) {
+    private static String switchOver(Launched following, int status) {
         following.terminate();
         return end(following, status);
     }
 
     /// The output of an import that ends with a status.
-    private static String end(Invocation importing, int status) {
+    private static String end(Launched importing, int status) {
         assertThat(importing.awaitEnd()).as(importing::output).isEqualTo(status);
         return importing.output();
     }

@@ -68,7 +68,7 @@ public final class ClassArchive implements BeforeAllCallback, BeforeEachCallback
         Files.createDirectories(folder);
         packClassPath(folder);
         List<String> flags = List.of("-XX:AOTCacheOutput=" + archive);
-        try (var node = Invocation.run(Training.class, flags, folder.toString())) {
+        try (var node = Launched.run(Training.class, flags, folder.toString())) {
             node.awaitLine(line -> line.contains("node.ready") && line.contains("data=" + folder + "/data"));
             node.terminate(); // the JVM writes the cache at its end
             node.awaitEnd();

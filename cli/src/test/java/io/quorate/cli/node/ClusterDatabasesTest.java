@@ -47,10 +47,10 @@ class ClusterDatabasesTest {
             }
             for (int node = 0; node < NODES; node++) cluster.kill(node);
         }
-        try (var restore = Invocation.run(List.of(), "restore", backup.toString(), restored.toString())) {
+        try (var restore = Launched.run(List.of(), "restore", backup.toString(), restored.toString())) {
             assertThat(restore.awaitEnd()).as(restore::output).isZero();
         }
-        try (var node = Invocation.start(restored, List.of(), SmallStore.options())) {
+        try (var node = Launched.start(restored, List.of(), SmallStore.options())) {
             check(node.port());
         }
     }

@@ -50,10 +50,10 @@ class ClusterRestoreTest {
             pairs.join();
             for (int node = 0; node < NODES; node++) cluster.kill(node);
         }
-        try (var restore = Invocation.run(List.of(), "restore", backup.toString(), restored.toString())) {
+        try (var restore = Launched.run(List.of(), "restore", backup.toString(), restored.toString())) {
             assertThat(restore.awaitEnd()).as(restore::output).isZero();
         }
-        try (var node = Invocation.launch(restored, List.of(), SmallStore.options())) {
+        try (var node = Launched.launch(restored, List.of(), SmallStore.options())) {
             assertThat(ledger.compareMoments(node, asked)).isEmpty();
             try (var client = new RespClient(node.port())) {
                 for (int pair = 0; pair < PAIRS; pair++) {

@@ -42,7 +42,7 @@ class ConsoleTest {
     @Test
     @Tag("release")
     void thePagesShowARealClusterAndItsFaults(@TempDir Path folder) throws IOException {
-        try (var dev = Invocation.run(List.of(), "dev", "--chaos", "--partition=hash", "--data", folder.toString())) {
+        try (var dev = Launched.run(List.of(), "dev", "--chaos", "--partition=hash", "--data", folder.toString())) {
             String address = dev.awaitLine(line -> line.startsWith("Console: ")).split(" +", -1)[1];
             String port = dev.awaitLine(line -> line.startsWith("n1 ")).split(" +", -1)[1];
 

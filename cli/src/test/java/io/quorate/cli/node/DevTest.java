@@ -111,7 +111,7 @@ class DevTest {
     @Tag("slow")
     void aTakenPortIsOneLine() throws Exception {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var dev = Invocation.run(
+                var dev = Launched.run(
                         List.of(),
                         "dev",
                         "--nodes=1",
@@ -123,24 +123,24 @@ class DevTest {
         }
     }
 
-    private Invocation dev(String... options) throws IOException {
+    private Launched dev(String... options) throws IOException {
         List<String> words = new ArrayList<>(List.of("dev", "--data", folder.toString()));
         words.addAll(List.of(options));
-        return Invocation.run(List.of(), words.toArray(String[]::new));
+        return Launched.run(List.of(), words.toArray(String[]::new));
     }
 
     /// The output in the second terminal.
     private String said(int status, String... words) throws IOException {
         List<String> all = new ArrayList<>(List.of("dev", "--data", folder.toString()));
         all.addAll(List.of(words));
-        try (var second = Invocation.run(List.of(), all.toArray(String[]::new))) {
+        try (var second = Launched.run(List.of(), all.toArray(String[]::new))) {
             assertThat(second.awaitEnd()).as(second::output).isEqualTo(status);
             return second.output();
         }
     }
 
     /// The lines of the table, once the cluster is ready.
-    private static List<String[]> nodes(Invocation dev, int count) throws IOException {
+    private static List<String[]> nodes(Launched dev, int count) throws IOException {
         List<String[]> nodes = new ArrayList<>();
         for (int i = 1; i <= count; i++) {
             String name = "n" + i + " ";

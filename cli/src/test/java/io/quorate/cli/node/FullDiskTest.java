@@ -33,7 +33,7 @@ class FullDiskTest {
             Path data = disk.folder().resolve("data");
             var written = new TreeMap<String, String>();
             var options = SmallStore.options("disk.alarm-free-bytes=" + megabytes / 2 + "mb");
-            try (var node = Invocation.start(data, List.of(), options);
+            try (var node = Launched.start(data, List.of(), options);
                     var client = new RespClient(node.port())) {
                 assertThat(client.ask("SET", "first", VALUE)).isEqualTo("OK");
                 Files.write(ballast, new byte[megabytes / 2 * MEGABYTE]);
@@ -49,7 +49,7 @@ class FullDiskTest {
                 writeAgain(client, written);
                 node.kill();
             }
-            try (var node = Invocation.start(data, List.of(), options);
+            try (var node = Launched.start(data, List.of(), options);
                     var client = new RespClient(node.port())) {
                 compare(client, written);
             }

@@ -16,7 +16,7 @@ class HangupTest {
     void sighupReadsTheCertificateAgainAndTheNodeRunsOn(@TempDir Path folder) throws Exception {
         var authority = Authority.create("ours");
         var files = authority.issue(Subject.node("first", "localhost")).write(folder, "node");
-        try (var node = Invocation.start(
+        try (var node = Launched.start(
                 folder.resolve("data"),
                 List.of(),
                 "--tls-port=0",

@@ -59,7 +59,7 @@ class HostNamesTest {
                 folder.resolve("hosts"), "127.0.35.9 n1.test n2.test\n127.0.35.1 n1.test\n" + second + " n2.test\n");
     }
 
-    private Invocation start(String name, String host) throws IOException {
+    private Launched start(String name, String host) throws IOException {
         return run(
                 "start",
                 "--name",
@@ -80,7 +80,7 @@ class HostNamesTest {
                 "" + peerPort);
     }
 
-    private Invocation run(String... words) throws IOException {
-        return Invocation.run(List.of("-Djdk.net.hosts.file=" + folder.resolve("hosts")), words);
+    private Launched run(String... words) throws IOException {
+        return Launched.run(List.of("-Djdk.net.hosts.file=" + folder.resolve("hosts")), words);
     }
 }

@@ -32,7 +32,7 @@ class ImportTest {
         assumeTrue(RedisServer.isOnPath(), "there is no redis-server to copy from");
         try (var redis = redis();
                 var source = new RespClient(redis.port());
-                var node = Invocation.start(folder.resolve("data"), List.of(), SmallStore.options());
+                var node = Launched.start(folder.resolve("data"), List.of(), SmallStore.options());
                 var target = new RespClient(node.port())) {
             MixedKeys.fill(source);
             source.ask("XADD", "events", "*", "a", "b");
@@ -59,7 +59,7 @@ class ImportTest {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to copy from");
         try (var redis = redis();
                 var source = new RespClient(redis.port());
-                var node = Invocation.start(folder.resolve("data"), List.of(), SmallStore.options());
+                var node = Launched.start(folder.resolve("data"), List.of(), SmallStore.options());
                 var target = new RespClient(node.port())) {
             source.call("MSET", "kept", "1", "deleted", "1", "changed", "1", "prolonged", "1");
             source.call("SET", "timed", "1", "PXAT", "" + DEADLINE);
@@ -106,7 +106,7 @@ class ImportTest {
         assumeTrue(RedisServer.isInstalled(), "there is no redis-server to copy from");
         try (var redis = redis();
                 var source = new RespClient(redis.port());
-                var node = Invocation.start(folder.resolve("data"), List.of(), SmallStore.options());
+                var node = Launched.start(folder.resolve("data"), List.of(), SmallStore.options());
                 var target = new RespClient(node.port())) {
             source.call("FUNCTION", "LOAD", library("shared", "answer", 42));
             target.call("FUNCTION", "LOAD", library("shared", "answer", 1));
@@ -132,9 +132,9 @@ class ImportTest {
     @Test
     @Tag("faults")
     void fieldsComeWithTheirDeadlines() throws Exception {
-        try (var from = Invocation.start(folder.resolve("from"), List.of(), SmallStore.options());
+        try (var from = Launched.start(folder.resolve("from"), List.of(), SmallStore.options());
                 var source = new RespClient(from.port());
-                var node = Invocation.start(folder.resolve("data"), List.of(), SmallStore.options());
+                var node = Launched.start(folder.resolve("data"), List.of(), SmallStore.options());
                 var target = new RespClient(node.port())) {
             fillTimed(source, "small", 3);
             fillTimed(source, "large", 20_000); // copied in pieces
@@ -155,7 +155,7 @@ class ImportTest {
     @Test
     @Tag("faults")
     void tablesWithoutLeadersTakeWhatTheyCan() throws Exception {
-        try (var from = Invocation.start(folder.resolve("from"), List.of(), SmallStore.options());
+        try (var from = Launched.start(folder.resolve("from"), List.of(), SmallStore.options());
                 var source = new RespClient(from.port());
                 var cluster = ClusterProcesses.start(3, folder, ClusterProcesses.BRIEF);
                 var target = new RespClient(cluster.port(0))) {
@@ -227,7 +227,7 @@ class ImportTest {
         assumeTrue(RedisServer.isOnPath(), "there is no redis-server to copy from");
         try (var redis = redis();
                 var source = new RespClient(redis.port());
-                var node = Invocation.start(folder.resolve("data"), List.of(), SmallStore.options());
+                var node = Launched.start(folder.resolve("data"), List.of(), SmallStore.options());
                 var target = new RespClient(node.port())) {
             source.ask("MSET", "both", "0", "first", "0");
             source.ask("SELECT", "1");
@@ -252,7 +252,7 @@ class ImportTest {
     void allDatabasesOfAClusterAreCopiedThroughAnyNode() throws Exception {
         try (var cluster = ClusterProcesses.start(3, folder, ClusterProcesses.BRIEF);
                 var source = new RespClient(cluster.port(0));
-                var node = Invocation.start(folder.resolve("to"), List.of(), SmallStore.options());
+                var node = Launched.start(folder.resolve("to"), List.of(), SmallStore.options());
                 var target = new RespClient(node.port())) {
             source.ask("SELECT", "3");
             source.ask("SET", "k", "v");
@@ -273,7 +273,7 @@ class ImportTest {
         assumeTrue(RedisServer.isOnPath(), "there is no redis-server to copy from");
         try (var redis = redis();
                 var source = new RespClient(redis.port());
-                var node = Invocation.start(folder.resolve("data"), List.of(), SmallStore.options());
+                var node = Launched.start(folder.resolve("data"), List.of(), SmallStore.options());
                 var target = new RespClient(node.port())) {
             MixedKeys.fill(source);
             String process = String.valueOf(source.ask("INFO", "server")).replaceAll("(?s).*run_id:(\\w+).*", "$1");
@@ -315,11 +315,11 @@ class ImportTest {
         return RedisServer.startFromPath(Files.createDirectory(folder.resolve("redis")), "--rdbcompression", "no");
     }
 
-    private Invocation copy(int from, int to, String... options) throws IOException {
+    private Launched copy(int from, int to, String... options) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("import", "--from", "redis://127.0.0.1:" + from));
         if (!List.of(options).contains("--to")) arguments.addAll(List.of("--to", "redis://127.0.0.1:" + to));
         arguments.addAll(List.of("--state", folder.resolve("state").toString()));
         arguments.addAll(List.of(options));
-        return Invocation.run(List.of(), arguments.toArray(String[]::new));
+        return Launched.run(List.of(), arguments.toArray(String[]::new));
     }
 }

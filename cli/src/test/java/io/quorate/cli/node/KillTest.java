@@ -32,7 +32,7 @@ class KillTest {
         var ledger = new Ledger();
         for (int kill = 1; kill <= KILLS; kill++) {
             String what = "kill " + kill + ", seed " + seed + ", " + durability;
-            try (var node = Invocation.launch(data, List.of(), SmallStore.options("durability=" + durability))) {
+            try (var node = Launched.launch(data, List.of(), SmallStore.options("durability=" + durability))) {
                 assertThat(ledger.compare(node)).as(what).isEmpty();
                 try (var workload =
                         Workload.start(node.port(), ledger, Workload.Kind.MIXED, "k" + kill, random.nextLong())) {
@@ -42,7 +42,7 @@ class KillTest {
                 ledger.settled();
             }
         }
-        try (var node = Invocation.launch(data, List.of(), SmallStore.options("durability=" + durability))) {
+        try (var node = Launched.launch(data, List.of(), SmallStore.options("durability=" + durability))) {
             assertThat(ledger.compare(node)).as("seed %d, %s", seed, durability).isEmpty();
         }
         assertThat(ledger.acknowledged()).isGreaterThan(KILLS);

@@ -20,7 +20,7 @@ class LargeValueTest {
 
     @Test
     void threeOfTheLargestValuesSurviveAKill() throws Exception {
-        try (var node = Invocation.start(data, HEAP);
+        try (var node = Launched.start(data, HEAP);
                 var client = new RespClient(node.port())) {
             String last = String.valueOf(LARGEST_BYTES - 1);
             for (int i = 0; i < 3; i++) {
@@ -30,7 +30,7 @@ class LargeValueTest {
             }
             node.kill();
         }
-        try (var node = Invocation.start(data, HEAP);
+        try (var node = Launched.start(data, HEAP);
                 var client = new RespClient(node.port())) {
             String end = String.valueOf(LARGEST_BYTES - 2);
             for (int i = 0; i < 3; i++) {

@@ -105,7 +105,7 @@ final class Ledger {
     ///
     /// @return lost values, values that were never written, and unexpected replies, followed by the node's
     ///     output. A node that does not start, or ends meanwhile, is also a violation. Empty if there is none
-    List<String> compare(Invocation node) {
+    List<String> compare(Launched node) {
         return compare(node, this::compare);
     }
 
@@ -113,15 +113,15 @@ final class Ledger {
     ///
     /// @param cut time of the loss of power
     /// @param windowNanos acknowledged writes within this time before it may be lost
-    /// @return like [#compare(Invocation)]; a violation is the loss of an older write, or a write that survived
+    /// @return like [#compare(Launched)]; a violation is the loss of an older write, or a write that survived
     ///     although an earlier one did not
-    List<String> compareAllowingLoss(Invocation node, long cut, long windowNanos) {
+    List<String> compareAllowingLoss(Launched node, long cut, long windowNanos) {
         return compare(node, client -> compareAllowingLoss(client, cut, windowNanos, true));
     }
 
-    /// Like [#compareAllowingLoss(Invocation, long, long)], for rows from different moments: a surviving write says
+    /// Like [#compareAllowingLoss(Launched, long, long)], for rows from different moments: a surviving write says
     /// nothing about earlier ones.
-    List<String> compareMoments(Invocation node, long cut) {
+    List<String> compareMoments(Launched node, long cut) {
         return compare(node, client -> compareAllowingLoss(client, cut, 0, false));
     }
 
@@ -129,7 +129,7 @@ final class Ledger {
         List<String> with(RespClient client) throws IOException;
     }
 
-    private static List<String> compare(Invocation node, Comparison comparison) {
+    private static List<String> compare(Launched node, Comparison comparison) {
         List<String> wrong;
         try (var client = new RespClient(node.port())) {
             wrong = new ArrayList<>(comparison.with(client));

@@ -140,10 +140,10 @@ class OnePartitionTest {
                 assertThat(Long.parseLong(readPair(reader))).isGreaterThanOrEqualTo(acknowledged);
             }
         }
-        try (var restore = Invocation.run(List.of(), "restore", backup.toString(), restored.toString())) {
+        try (var restore = Launched.run(List.of(), "restore", backup.toString(), restored.toString())) {
             assertThat(restore.awaitEnd()).as(restore::output).isZero();
         }
-        try (var node = Invocation.launch(restored, List.of(), SmallStore.options());
+        try (var node = Launched.launch(restored, List.of(), SmallStore.options());
                 var client = new RespClient(node.port())) {
             assertThat(Long.parseLong(readPair(client))).isPositive();
         }

@@ -43,7 +43,7 @@ class PowerCutTest {
         var ledger = new Ledger();
         try (var disk = Privileged.open(() -> MountedDisk.ext4(DISK_MEGABYTES))) {
             for (int cut = 1; cut <= CUTS; cut++) {
-                try (var node = Invocation.launch(disk.folder(), List.of(), SmallStore.options(FSYNC))) {
+                try (var node = Launched.launch(disk.folder(), List.of(), SmallStore.options(FSYNC))) {
                     assertThat(ledger.compare(node))
                             .as("cut %d, seed %d", cut, seed)
                             .isEmpty();
@@ -58,7 +58,7 @@ class PowerCutTest {
                 }
                 disk.powerUp();
             }
-            try (var node = Invocation.launch(disk.folder(), List.of(), SmallStore.options(FSYNC))) {
+            try (var node = Launched.launch(disk.folder(), List.of(), SmallStore.options(FSYNC))) {
                 assertThat(ledger.compare(node)).as("seed %d", seed).isEmpty();
             }
         }
@@ -74,7 +74,7 @@ class PowerCutTest {
             for (int cut = 1; cut <= CUTS_BUFFERED; cut++) {
                 var ledger = new Ledger();
                 long at;
-                try (var node = Invocation.start(disk.folder(), List.of(), SmallStore.options(BUFFERED));
+                try (var node = Launched.start(disk.folder(), List.of(), SmallStore.options(BUFFERED));
                         var workload = Workload.start(
                                 node.port(), ledger, Workload.Kind.FRESH_KEYS, "b" + cut, random.nextLong())) {
                     workload.awaitAnswers(ANSWERS_BUFFERED + random.nextInt(ANSWERS_MAX));
@@ -85,7 +85,7 @@ class PowerCutTest {
                 }
                 ledger.settled();
                 disk.powerUp();
-                try (var node = Invocation.launch(disk.folder(), List.of(), SmallStore.options(BUFFERED))) {
+                try (var node = Launched.launch(disk.folder(), List.of(), SmallStore.options(BUFFERED))) {
                     assertThat(ledger.compareAllowingLoss(node, at, LOSS_WINDOW_NANOS))
                             .as("cut %d, seed %d", cut, seed)
                             .isEmpty();
@@ -120,7 +120,7 @@ class PowerCutTest {
         var ledger = new Ledger();
         var flags = List.of("-Dquorate.test.disk-cache=" + syncs);
         for (int cut = 1; cut <= cuts; cut++) {
-            try (var node = Invocation.launch(data, flags, SmallStore.options(FSYNC))) {
+            try (var node = Launched.launch(data, flags, SmallStore.options(FSYNC))) {
                 List<String> wrong = ledger.compare(node);
                 if (!wrong.isEmpty()) return wrong;
                 try (var workload =
@@ -131,7 +131,7 @@ class PowerCutTest {
                 ledger.settled();
             }
         }
-        try (var node = Invocation.launch(data, flags, SmallStore.options(FSYNC))) {
+        try (var node = Launched.launch(data, flags, SmallStore.options(FSYNC))) {
             return ledger.compare(node);
         }
     }

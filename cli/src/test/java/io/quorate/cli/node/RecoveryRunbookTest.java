@@ -37,11 +37,11 @@ class RecoveryRunbookTest {
     private Path folder;
 
     private final Map<String, Ports> machines = new HashMap<>();
-    private final List<Invocation> nodes = new ArrayList<>();
+    private final List<Launched> nodes = new ArrayList<>();
 
     @AfterEach
     void stopNodes() {
-        nodes.forEach(Invocation::close);
+        nodes.forEach(Launched::close);
     }
 
     /// The reply to a request, which is repeated while nothing is done.
@@ -70,7 +70,7 @@ class RecoveryRunbookTest {
             held = (Long) ask(port, "LOCK", "{j}held", "100000000");
             session = sessionOfWrites(port);
             try (var refused =
-                    Invocation.run(List.of(), "recover", folder.resolve("n1").toString())) {
+                    Launched.run(List.of(), "recover", folder.resolve("n1").toString())) {
                 assertThat(refused.awaitEnd()).isEqualTo(1);
                 assertThat(refused.output()).contains("stop the node first");
             }
@@ -95,7 +95,7 @@ class RecoveryRunbookTest {
 
         // An old node at the address of the new cluster's first node.
         Ports first = portsOf("10.0.0.1");
-        var stranger = Invocation.launch(
+        var stranger = Launched.launch(
                 folder.resolve("n2"),
                 List.of(),
                 "--name",
@@ -129,7 +129,7 @@ class RecoveryRunbookTest {
                 .map(line -> line.strip().substring("quorate ".length()))
                 .toList();
         for (String command : commands) {
-            var process = Invocation.run(List.of(), onLoopback(command));
+            var process = Launched.run(List.of(), onLoopback(command));
             if (command.startsWith("start ")) {
                 nodes.add(process);
                 process.port();

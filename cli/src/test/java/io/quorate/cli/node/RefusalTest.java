@@ -56,7 +56,7 @@ class RefusalTest {
     @Test
     @Tag("faults")
     void secondProcessOnAFolderIsRefused() throws Exception {
-        try (var first = Invocation.start(data, List.of())) {
+        try (var first = Launched.start(data, List.of())) {
             assertThat(refusal(data)).contains(data.toString(), "in use", "--data");
             try (var client = new RespClient(first.port())) {
                 assertThat(client.ask("PING")).isEqualTo("PONG");
@@ -104,7 +104,7 @@ class RefusalTest {
     @Test
     @Tag("faults")
     void hostThatOthersReachIsServedIfItIsAskedFor() throws Exception {
-        try (var node = Invocation.start(data, List.of(), "--host", "0.0.0.0", "--no-protected-mode");
+        try (var node = Launched.start(data, List.of(), "--host", "0.0.0.0", "--no-protected-mode");
                 var client = new RespClient(node.port())) {
             assertThat(client.ask("PING")).isEqualTo("PONG");
         }
@@ -121,7 +121,7 @@ class RefusalTest {
 
     /// The one line that a node prints if it does not start.
     private static String refusal(Path folder, String... options) throws IOException {
-        try (var node = Invocation.launch(folder, List.of(), options)) {
+        try (var node = Launched.launch(folder, List.of(), options)) {
             assertThat(node.awaitEnd()).as(node::output).isEqualTo(1);
             assertThat(node.errors()).hasSize(1);
             return node.errors().getFirst();
@@ -129,7 +129,7 @@ class RefusalTest {
     }
 
     private void writeAndKill() throws Exception {
-        try (var node = Invocation.start(data, List.of(), SmallStore.options());
+        try (var node = Launched.start(data, List.of(), SmallStore.options());
                 var client = new RespClient(node.port())) {
             write(client);
             node.kill();
@@ -137,7 +137,7 @@ class RefusalTest {
     }
 
     private void writeAndStop() throws Exception {
-        try (var node = Invocation.start(data, List.of(), SmallStore.options());
+        try (var node = Launched.start(data, List.of(), SmallStore.options());
                 var client = new RespClient(node.port())) {
             write(client);
             node.terminate();

@@ -43,7 +43,7 @@ class RepairTest {
 
     private final int port = FreePorts.next();
     private final int peerPort = FreePorts.next();
-    private final Map<Integer, Invocation> nodes = new TreeMap<>();
+    private final Map<Integer, Launched> nodes = new TreeMap<>();
     private String network = "127.0.39.";
 
     @TempDir
@@ -59,7 +59,7 @@ class RepairTest {
 
     @AfterEach
     void killAll() {
-        nodes.values().forEach(Invocation::close);
+        nodes.values().forEach(Launched::close);
     }
 
     @Test
@@ -76,7 +76,7 @@ class RepairTest {
 
         assertThat(call(1, "CONFIG", "SET", "repair-after", "off")).isEqualTo("OK");
         var maintenance =
-                Invocation.run(List.of(), "node", "maintenance", "n2", "--host", network + 1, "--port", "" + port);
+                Launched.run(List.of(), "node", "maintenance", "n2", "--host", network + 1, "--port", "" + port);
         assertThat(maintenance.awaitEnd()).as(maintenance::output).isZero();
         assertThat(maintenance.output()).contains("n2 leads nothing");
         kill(2);
@@ -165,7 +165,7 @@ class RepairTest {
                 if (System.nanoTime() - deadline > 0)
                     throw new AssertionError(
                             nodes.values().stream()
-                                    .map(Invocation::output)
+                                    .map(Launched::output)
                                     .toList()
                                     .toString(),
                             notYet);
@@ -199,13 +199,13 @@ class RepairTest {
                         .mapToObj(i -> network + i + " nodes.test\n")
                         .collect(Collectors.joining()));
         for (int i = 1; i <= 3; i++) start(i);
-        for (Invocation node : nodes.values()) node.awaitLine(line -> line.contains("node.caught-up"));
+        for (Launched node : nodes.values()) node.awaitLine(line -> line.contains("node.caught-up"));
     }
 
-    private Invocation start(int number) throws IOException {
+    private Launched start(int number) throws IOException {
         String line = "start --join nodes.test --expect 3 --admin-port -1 --direct-port -1 --set initial-partitions=8"
                 + " --name n" + number + " --host " + network + number + " --port " + port + " --peer-port " + peerPort;
-        var node = Invocation.run(
+        var node = Launched.run(
                 List.of("-Djdk.net.hosts.file=" + folder.resolve("hosts")),
                 Stream.concat(
                                 Stream.of(line.split(" ", -1)),

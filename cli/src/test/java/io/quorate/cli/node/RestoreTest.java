@@ -26,7 +26,7 @@ class RestoreTest {
         Path backup = folder.resolve("backup");
         Path restored = folder.resolve("restored");
         long asked;
-        try (var node = Invocation.start(folder.resolve("data"), List.of(), SmallStore.options());
+        try (var node = Launched.start(folder.resolve("data"), List.of(), SmallStore.options());
                 var client = new RespClient(node.port());
                 var workload = Workload.start(node.port(), ledger, Workload.Kind.FRESH_KEYS, "r", 1)) {
             workload.awaitAnswers(ANSWERS);
@@ -34,10 +34,10 @@ class RestoreTest {
             assertThat(client.ask("BACKUP", backup.toString())).isEqualTo("OK");
             workload.awaitAnswers(2 * ANSWERS);
         }
-        try (var restore = Invocation.run(List.of(), "restore", backup.toString(), restored.toString())) {
+        try (var restore = Launched.run(List.of(), "restore", backup.toString(), restored.toString())) {
             assertThat(restore.awaitEnd()).as(restore::output).isZero();
         }
-        try (var node = Invocation.launch(restored, List.of(), SmallStore.options())) {
+        try (var node = Launched.launch(restored, List.of(), SmallStore.options())) {
             assertThat(ledger.compareAllowingLoss(node, asked, 0)).isEmpty();
         }
     }

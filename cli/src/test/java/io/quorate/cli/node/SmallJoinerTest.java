@@ -22,13 +22,13 @@ class SmallJoinerTest {
     void itIsRefusedAndJoinsWithMoreHeap() throws IOException {
         int peerPort = FreePorts.next();
         String[] joining = start("n2", FreePorts.next(), "--join", "127.0.0.1:" + peerPort);
-        try (var first = Invocation.run(List.of(), start("n1", peerPort, "--set", "shards=5"))) {
+        try (var first = Launched.run(List.of(), start("n1", peerPort, "--set", "shards=5"))) {
             first.port();
-            try (var small = Invocation.run(List.of("-Xmx128m"), joining)) {
+            try (var small = Launched.run(List.of("-Xmx128m"), joining)) {
                 assertThat(small.awaitEnd()).as(small::output).isNotZero();
                 assertThat(small.output()).contains("the cluster has 5 shards", "QUORATE_MEMORY");
             }
-            try (var larger = Invocation.run(List.of(), joining);
+            try (var larger = Launched.run(List.of(), joining);
                     var client = new RespClient(larger.port())) {
                 assertThat(client.text("INFO", "quorate")).contains("\nshards:5");
             }
@@ -41,12 +41,12 @@ class SmallJoinerTest {
         int secondPort = FreePorts.next();
         String both = "127.0.0.1:" + firstPort + ",127.0.0.1:" + secondPort;
         String[] founding = start("n2", secondPort, "--join", both);
-        try (var first = Invocation.run(List.of(), start("n1", firstPort, "--join", both, "--set", "shards=5"))) {
-            try (var small = Invocation.run(List.of("-Xmx128m"), founding)) {
+        try (var first = Launched.run(List.of(), start("n1", firstPort, "--join", both, "--set", "shards=5"))) {
+            try (var small = Launched.run(List.of("-Xmx128m"), founding)) {
                 assertThat(small.awaitEnd()).as(small::output).isNotZero();
                 assertThat(small.output()).contains("the cluster has 5 shards", "QUORATE_MEMORY");
             }
-            try (var larger = Invocation.run(List.of(), founding);
+            try (var larger = Launched.run(List.of(), founding);
                     var client = new RespClient(larger.port())) {
                 assertThat(client.text("INFO", "quorate")).as(first::output).contains("\nshards:5");
             }

@@ -23,7 +23,7 @@ class StopTest {
     @Test
     void nodeThatIsToldToStopUnderLoadEndsWithStatus0AndLosesNothing() throws Exception {
         var ledger = new Ledger();
-        try (var node = Invocation.start(data, List.of());
+        try (var node = Launched.start(data, List.of());
                 var workload = Workload.start(node.port(), ledger, Workload.Kind.MIXED, "s", 1)) {
             workload.awaitAnswers(ANSWERS);
             node.terminate();
@@ -31,7 +31,7 @@ class StopTest {
             workload.join();
         }
         ledger.settled();
-        try (var node = Invocation.launch(data, List.of())) {
+        try (var node = Launched.launch(data, List.of())) {
             assertThat(ledger.compare(node)).isEmpty();
         }
         assertThat(ledger.acknowledged()).isPositive();
@@ -39,7 +39,7 @@ class StopTest {
 
     @Test
     void nodeThatIsToldToShutDownByAClientEndsWithStatus0() throws Exception {
-        try (var node = Invocation.start(data, List.of());
+        try (var node = Launched.start(data, List.of());
                 var client = new RespClient(node.port())) {
             client.send(List.<String[]>of(new String[] {"SHUTDOWN"}));
             assertThat(node.awaitEnd()).as(node::output).isZero();

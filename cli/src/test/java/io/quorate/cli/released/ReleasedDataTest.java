@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
 import io.quorate.cli.cluster.ClusterProcesses;
-import io.quorate.cli.node.Invocation;
+import io.quorate.cli.node.Launched;
 import io.quorate.core.Soak;
 import io.quorate.server.client.RespClient;
 import io.quorate.server.config.FreePorts;
@@ -175,7 +175,7 @@ class ReleasedDataTest {
     void restoreCountsTheKeysOfTablesWithoutLeaders() throws Exception {
         Listing written = Released.unpack("format-6/cluster-backup", folder);
         String backup = folder.resolve("data").toString();
-        try (var restore = Invocation.run(
+        try (var restore = Launched.run(
                 ClusterProcesses.BRIEF, "restore", backup, folder.resolve("new").toString())) {
             assertThat(restore.awaitEnd()).isZero();
             assertThat(restore.output().replace(",", ""))
@@ -189,7 +189,7 @@ class ReleasedDataTest {
         Listing written = Released.unpack("format-6/cluster", folder);
         assertThat(written.others().removeIf(line -> line.startsWith("[#lock"))).isTrue();
         Path data = folder.resolve("data/n1");
-        try (var recover = Invocation.run(ClusterProcesses.BRIEF, "recover", data.toString())) {
+        try (var recover = Launched.run(ClusterProcesses.BRIEF, "recover", data.toString())) {
             assertThat(recover.awaitEnd()).as(recover::output).isZero();
         }
         try (var node =
@@ -208,7 +208,7 @@ class ReleasedDataTest {
 
     private Path restored() throws IOException {
         Path data = folder.resolve("restored");
-        try (var restore = Invocation.run(
+        try (var restore = Launched.run(
                 ClusterProcesses.BRIEF, "restore", folder.resolve("data").toString(), data.toString())) {
             assertThat(restore.awaitEnd()).as(restore::output).isZero();
         }
@@ -216,7 +216,7 @@ class ReleasedDataTest {
     }
 
     /// Starts a node that founds a cluster alone.
-    private Invocation found(Path data, List<String> flags, String... options) throws IOException {
+    private Launched found(Path data, List<String> flags, String... options) throws IOException {
         int peerPort = FreePorts.next();
         Stream<String> own = Stream.of(
                 "--name=n1",
@@ -226,16 +226,16 @@ class ReleasedDataTest {
         return start(data, flags, Stream.concat(own, Stream.of(options)).toArray(String[]::new));
     }
 
-    private Invocation start(Path data, String... options) throws IOException {
+    private Launched start(Path data, String... options) throws IOException {
         return start(data, List.of(), options);
     }
 
-    private Invocation start(Path data, List<String> flags, String... options) throws IOException {
+    private Launched start(Path data, List<String> flags, String... options) throws IOException {
         var words = new ArrayList<>(List.of("start", "--port=0", "--admin-port=-1", "--data=" + data));
         words.addAll(List.of(options));
         Path users = folder.resolve("users.acl");
         if (Files.exists(users)) words.add("--set=aclfile=" + users);
-        return Invocation.run(flags, words.toArray(String[]::new));
+        return Launched.run(flags, words.toArray(String[]::new));
     }
 
     /// Sends `kill -9` as soon as the node has changed a part of its folder.

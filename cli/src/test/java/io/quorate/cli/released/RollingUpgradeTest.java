@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.cli.cluster.ClusterWorkload;
-import io.quorate.cli.node.Invocation;
+import io.quorate.cli.node.Launched;
 import io.quorate.cli.status.ClusterReport;
 import io.quorate.core.Soak;
 import io.quorate.core.identity.FeatureLevel;
@@ -115,7 +115,7 @@ class RollingUpgradeTest {
     /// @param last the node that still runs the old program
     private static void finishUpgrade(ClusterProcesses cluster, ClusterWorkload workload, int last) throws Exception {
         String[] finish = {"upgrade", "finish", "--yes", "--port", Integer.toString(cluster.port(0))};
-        try (var early = Invocation.run(List.of(), finish)) {
+        try (var early = Launched.run(List.of(), finish)) {
             assertThat(early.awaitEnd()).isEqualTo(1);
             assertThat(early.output()).contains("Upgrade all nodes first");
         }
@@ -135,7 +135,7 @@ class RollingUpgradeTest {
             assertThat(Lister.ask(client, "MSET", "from", "1", "to", "2")).isEqualTo("OK");
             assertThat(Lister.ask(client, "MGET", "from", "to")).isEqualTo(List.of("1", "2"));
         }
-        try (var repeated = Invocation.run(List.of(), finish)) {
+        try (var repeated = Launched.run(List.of(), finish)) {
             assertThat(repeated.awaitEnd()).as(repeated::output).isZero();
         }
         awaitAlarm(cluster, false);

@@ -17,24 +17,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// A `quorate` command that a test has started as a [NodeProcess], and its output.
-public final class Invocation implements AutoCloseable {
+public final class Launched implements AutoCloseable {
     /// Long enough for a machine that builds and tests at the same time; a node that takes longer hangs.
     private static final Duration READY_WITHIN = Duration.ofMinutes(3);
 
     private static final int LOG_LINES = 40;
     private static final Pattern READY = Pattern.compile("node\\.ready\\b.*\\bport=(\\d+)");
     private static final long LOOK_MILLIS = 10;
-    private static final Set<Invocation> RUNNING = ConcurrentHashMap.newKeySet();
+    private static final Set<Launched> RUNNING = ConcurrentHashMap.newKeySet();
 
     static {
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> RUNNING.forEach(Invocation::close)));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> RUNNING.forEach(Launched::close)));
     }
 
     private final Path log = Files.createTempFile("quorate", ".out");
     private final Path errors = Files.createTempFile("quorate", ".err");
     private final NodeProcess process;
 
-    private Invocation(List<String> arguments) throws IOException {
+    private Launched(List<String> arguments) throws IOException {
         log.toFile().deleteOnExit();
         errors.toFile().deleteOnExit();
         process = NodeProcess.run(arguments, log, errors);
@@ -45,19 +45,19 @@ public final class Invocation implements AutoCloseable {
     ///
     /// @param flags JVM flags
     /// @param options options of `quorate start`, in addition to those for folder and ports
-    static Invocation launch(Path data, List<String> flags, String... options) throws IOException {
+    static Launched launch(Path data, List<String> flags, String... options) throws IOException {
         var words = new ArrayList<>(List.of("start", "--port", "0", "--admin-port", "-1", "--data", data.toString()));
         words.addAll(List.of(options));
         return run(flags, words.toArray(String[]::new));
     }
 
     /// Starts any `quorate` command.
-    public static Invocation run(List<String> flags, String... words) throws IOException {
+    public static Launched run(List<String> flags, String... words) throws IOException {
         return run(Main.class, flags, words);
     }
 
     /// Starts another program with the flags of a node.
-    static Invocation run(Class<?> main, List<String> flags, String... words) throws IOException {
+    static Launched run(Class<?> main, List<String> flags, String... words) throws IOException {
         var command = new ArrayList<>(List.of(
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
@@ -68,12 +68,12 @@ public final class Invocation implements AutoCloseable {
         command.addAll(flags);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
         command.addAll(List.of(words));
-        return new Invocation(command);
+        return new Launched(command);
     }
 
     /// Starts a node and waits until it serves.
-    public static Invocation start(Path data, List<String> flags, String... options) throws IOException {
-        Invocation node = launch(data, flags, options);
+    public static Launched start(Path data, List<String> flags, String... options) throws IOException {
+        Launched node = launch(data, flags, options);
         try {
             node.port();
             return node;
