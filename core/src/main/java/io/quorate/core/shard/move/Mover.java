@@ -108,8 +108,8 @@ final class Mover {
     private void plan() {
         Planner.Plan next = moves.hasPlace() ? planner.next(moves.rate()).orElse(null) : null;
         plan = null;
+        if (next != null || lead.isOvergrown) lead.isOvergrown = planner.isOvergrown();
         if (next == null || !lead.isReady()) return;
-        lead.isOvergrown = planner.isOvergrown();
         Metadata metadata = lead.metadata();
         PartitionId to =
                 next.target().or(() -> empty.next(next.leader(), moves.self())).orElse(null);
