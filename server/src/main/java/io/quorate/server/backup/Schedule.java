@@ -140,7 +140,7 @@ public final class Schedule {
         S3Backups.Work<String> naming = owner.name();
         long now = clock.getAsLong();
         boolean wasInCharge = owner.isInCharge();
-        long othersFrom = wasInCharge ? Math.max(now - now % every - 1_000, attemptedMillis + 1) : Long.MAX_VALUE;
+        long othersFrom = wasInCharge ? Math.max(now - ABANDONED_MILLIS, attemptedMillis + 1) : Long.MAX_VALUE;
         backups.aside(
                 () -> newest(place, naming.run(), othersFrom, now + every),
                 newest -> {
