@@ -21,6 +21,7 @@ start_storms() {
     storm_lib=$root/target/storm-lib
     rm -rf "$storm_lib"
     cp -R "$lib" "$storm_lib"
+    cp "$tool_lib"/*.jar "$storm_lib"
     jvm=-XX:+UseCompactObjectHeaders
     sim_options
     # shellcheck disable=SC2086

@@ -16,6 +16,8 @@
   <properties>
     <!-- ClassArchive writes the archive. A process with another class path ignores it. -->
     <quorate.test.flags>${quorate.brief.flags} -XX:+UseSerialGC "-XX:AOTCache=${project.build.directory}/class-archive/node.aot" -Xlog:cds*=off -Xlog:aot*=off</quorate.test.flags>
+    <!-- The libraries that no node needs. -->
+    <quorate.tools>quorate-bench,quorate-doctor,quorate-sim,quorate-verify,jmh-core,jopt-simple,commons-math3,HdrHistogram,jackson-annotations,jackson-core,jackson-databind,snappy-java,lz4-java,compress-lzf</quorate.tools>
   </properties>
 
   <dependencies>
@@ -132,8 +134,9 @@
         </executions>
       </plugin>
 
-      <!-- target/quorate/lib is the class path of ./quorate. It is emptied first, so that no jar of an older
-           version remains, and so that a running node keeps its open files: nothing rewrites them. -->
+      <!-- target/quorate/lib is the class path of a node; other commands also get target/quorate/tools. Both are
+           emptied first, so that no jar of an older version remains, and so that a running node keeps its open
+           files: nothing rewrites them. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
@@ -147,7 +150,7 @@
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset>
-                  <directory>${project.basedir}/target/quorate/lib</directory>
+                  <directory>${project.basedir}/target/quorate</directory>
                 </fileset>
               </filesets>
             </configuration>
@@ -171,7 +174,20 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <excludeArtifactIds>${quorate.tools}</excludeArtifactIds>
               <outputDirectory>${project.basedir}/target/quorate/lib</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>fill-tools</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <includeArtifactIds>${quorate.tools}</includeArtifactIds>
+              <outputDirectory>${project.basedir}/target/quorate/tools</outputDirectory>
             </configuration>
           </execution>
         </executions>

@@ -36,11 +36,11 @@
 
   <build>
     <plugins>
-      <!-- The launchers add target/lib to the class path of these commands only. -->
+      <!-- The launchers add target/tools to the class path of every command but start. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <outputDirectory>${project.basedir}/target/lib</outputDirectory>
+          <outputDirectory>${project.basedir}/target/tools</outputDirectory>
         </configuration>
       </plugin>
     </plugins>

@@ -41,7 +41,6 @@ import picocli.CommandLine.Parameters;
             ElasticCommand.class,
             OverloadCommand.class,
             RegionsCommand.class,
-            TrainCommand.class,
             BenchCommand.Batch.class,
             BenchCommand.Costs.class,
             BenchCommand.Aging.class,

@@ -59,7 +59,8 @@ public final class Main implements Runnable {
     public static CommandLine commandLine(String... args) {
         var line = new CommandLine(new Main());
         Optional<Subcommand> asked = args.length == 0 ? Optional.empty() : Subcommand.find(args[0]);
-        asked.ifPresentOrElse(subcommand -> subcommand.addTo(line), () -> addAll(line));
+        if (args.length > 0 && args[0].equals("train")) line.addSubcommand(new TrainCommand());
+        else asked.ifPresentOrElse(subcommand -> subcommand.addTo(line), () -> addAll(line));
         line.setOverwrittenOptionsAllowed(true); // a script may pass its own settings first, then those of its caller
         line.setParameterExceptionHandler(Main::refuse);
         line.setExecutionExceptionHandler(Main::fail);

@@ -1,6 +1,5 @@
 package io.quorate.cli;
 
-import io.quorate.bench.peer.Ports;
 import io.quorate.cli.status.AdminPort;
 import io.quorate.cli.status.ClusterReport;
 import io.quorate.server.Node;
@@ -8,6 +7,7 @@ import io.quorate.server.QuorateCluster;
 import io.quorate.server.StartException;
 import io.quorate.server.client.RespClient;
 import io.quorate.server.config.Configuration;
+import io.quorate.server.config.FreePorts;
 import io.quorate.server.config.Sources;
 import io.quorate.server.log.LogLines;
 import java.io.IOException;
@@ -23,10 +23,10 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/// `quorate bench train`: the run from which the tarball's start-up cache gets its classes and method profiles.
+/// `quorate train`: the run from which the tarball's start-up cache gets its classes and method profiles.
 ///
 /// All nodes run in this process, so that one profile covers a leader, its followers and a single node. Code that is
-/// compiled for one role would be discarded in another.
+/// compiled for one role would be discarded in another. The class path is that of a node, without the tools.
 @Command(name = "train", hidden = true)
 final class TrainCommand implements Callable<Integer> {
     private static final int NODES = 3;
@@ -76,7 +76,7 @@ final class TrainCommand implements Callable<Integer> {
     }
 
     private void trainCluster() throws IOException, StartException, InterruptedException, ExecutionException {
-        var admin = new AdminPort("127.0.0.1", Ports.free(1).getFirst());
+        var admin = new AdminPort("127.0.0.1", FreePorts.next());
         try (var cluster = QuorateCluster.start(
                 NODES,
                 folder.resolve("cluster"),

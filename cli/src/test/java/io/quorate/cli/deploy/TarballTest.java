@@ -67,7 +67,9 @@ class TarballTest {
     @Test
     void aScenarioRunsFromAJarThatNodesDoNotLoad() throws Exception {
         assertThat(release.quorate("scenario", "lost-reply").output()).contains("Passed: ");
-        assertThat(release.home().resolve("lib")).isDirectoryNotContaining("glob:**/quorate-tools*");
+        assertThat(release.home().resolve("lib"))
+                .isDirectoryNotContaining(
+                        "glob:**/{quorate-tools,quorate-sim,quorate-bench,quorate-verify,quorate-doctor,jmh,jackson}-*");
     }
 
     @Test
