@@ -32,6 +32,7 @@ import picocli.CommandLine.Parameters;
         description = "Compares Quorate with its peers on this machine.",
         mixinStandardHelpOptions = true,
         subcommands = {
+            HeadlineCommand.class,
             BenchCommand.Single.class,
             BenchCommand.Cluster.class,
             BenchCommand.Applications.class,

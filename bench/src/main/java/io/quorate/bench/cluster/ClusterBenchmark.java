@@ -82,6 +82,11 @@ public final class ClusterBenchmark {
         return new ClusterTables(outcomes).isGood();
     }
 
+    /// Builds the Java clients in advance. [#run] would leave their stores out if that fails.
+    public void buildClients() throws IOException {
+        var _ = JavaClients.build(options.launcher());
+    }
+
     /// The results of [#run].
     public List<Reading> readings() {
         return outcomes.stream().flatMap(ClusterOutcome::readings).toList();

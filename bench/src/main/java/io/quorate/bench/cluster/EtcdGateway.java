@@ -19,6 +19,10 @@ import java.util.regex.Pattern;
 /// @see <a href="https://etcd.io/docs/v3.4/dev-guide/api_grpc_gateway/">etcd, gRPC gateway</a>
 record EtcdGateway(InetSocketAddress member) {
     private static final Duration ANSWER = Duration.ofSeconds(2);
+
+    /// A write that was forwarded to a dead leader is never answered. A longer wait would count as etcd's failover.
+    private static final Duration WRITE = Duration.ofMillis(200);
+
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(ANSWER).build();
 
@@ -36,21 +40,21 @@ record EtcdGateway(InetSocketAddress member) {
 
     /// True if this member leads.
     boolean isLeader() throws IOException {
-        String status = post("/v3/maintenance/status", "{}");
+        String status = post("/v3/maintenance/status", "{}", ANSWER);
         return field(status, "member_id").equals(field(status, "leader"));
     }
 
     /// @throws IOException if the write was not acknowledged
     void put(String key, String value) throws IOException {
-        post("/v3/kv/put", "{\"key\":\"" + base64(key) + "\",\"value\":\"" + base64(value) + "\"}");
+        post("/v3/kv/put", "{\"key\":\"" + base64(key) + "\",\"value\":\"" + base64(value) + "\"}", WRITE);
     }
 
     private String get(String path) throws IOException {
         return send(request(path).GET());
     }
 
-    private String post(String path, String body) throws IOException {
-        return send(request(path).POST(HttpRequest.BodyPublishers.ofString(body)));
+    private String post(String path, String body, Duration patience) throws IOException {
+        return send(request(path).timeout(patience).POST(HttpRequest.BodyPublishers.ofString(body)));
     }
 
     private HttpRequest.Builder request(String path) {
