@@ -42,7 +42,7 @@ final class Costs {
     private static final String COLUMN = "CPU s/M";
     private static final long BYTES_MAX = 64 << 20;
 
-    /// The fit in docs/reference/performance.md.
+    /// The fit in docs/operate/scale.md.
     private static final Scalability PUBLISHED = new Scalability(0.901, 0.00293, 0);
 
     private Optional<Scalability> fit = Optional.empty();
