@@ -141,7 +141,10 @@ final class KnownPeers {
         if (before != null && before.instance() != other.instance()) {
             outdated.addAll(peer.connections());
             // The connection in the other direction may be in its handshake with the new process already.
-            outdated.removeIf(each -> each.other() instanceof Hello its && its.instance() == other.instance());
+            outdated.removeIf(each -> {
+                Hello its = each.other();
+                return its != null && its.instance() == other.instance();
+            });
             outdated.remove(connection);
         } else if (connection.role() == PeerConnection.Role.ACCEPTOR && peer.accepted() != null) {
             outdated.add(peer.accepted());
