@@ -71,7 +71,7 @@ public record Measured(
         lines.add("Measured, losses: "
                 + (lostCount == 0
                         ? "as far as the nodes know, no failover has cut off an acknowledged write."
-                        : lostCount + " writes were cut off by failovers although they were, or may have been,"
+                        : lostCount + " writes were lost in failovers although they were, or may have been,"
                                 + " acknowledged: LOST " + table.name()
                                 + " lists them, so that you can repeat them.")
                 + (unlistedCount == 0

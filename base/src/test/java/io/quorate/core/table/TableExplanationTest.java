@@ -204,7 +204,7 @@ class TableExplanationTest {
                 .contains("half of the 100 writes so far were acknowledged within 1.0 ms, and 99 of 100 within 1.0 ms.")
                 .contains("lacks 7 entries of its leader's log. If that leader crashed now")
                 .contains("the last one took 12 ms")
-                .contains("2 writes were cut off by failovers", "LOST t lists them")
+                .contains("2 writes were lost in failovers", "LOST t lists them")
                 .endsWith("No reply from n3. Their figures are missing above.");
     }
 }

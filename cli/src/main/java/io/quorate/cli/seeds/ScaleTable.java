@@ -12,7 +12,7 @@ public record ScaleTable(PrintWriter out) {
     public void run() {
         out.printf(Locale.ROOT, "%,d nodes in three zones, %,d partitions with three replicas%n", NODES, PARTITIONS);
         out.println(
-                "event            rounds  changes  copies  ms/decision  ms/change  most replicas  most led  metadata");
+                "event            rounds  changes   added  ms/decision  ms/change  most replicas  most led  metadata");
         new ScaleTrial(NODES, PARTITIONS, System::nanoTime).run(step -> {
             out.printf(
                     Locale.ROOT,

@@ -31,7 +31,7 @@ final class TableMetrics {
                 LeaderlessFigures::predictedShare);
         gauge(
                 "quorate_table_stale_reads_measured",
-                "The same share, by the delays of sampled writes.",
+                "Share of reads that miss a write if they begin when it is acknowledged, by sampled delays.",
                 LeaderlessFigures::measuredShare);
         gauge(
                 "quorate_table_found_after_seconds",

@@ -159,8 +159,8 @@ final class ClusterCommands {
                 ofConnection(
                         "readonly",
                         new Command.Flag[] {FAST, LOADING, STALE},
-                        "Lets this node answer reads from its replicas of slots that other nodes lead, at the level"
-                                + " eventual.",
+                        "Lets this node answer reads from its replicas of slots that other nodes lead, with the read"
+                                + " mode eventual.",
                         connection -> SessionState.of(connection).readCopies(true)),
                 ofConnection(
                         "readwrite",

@@ -79,7 +79,7 @@ function figures(of, measured, answer) {
       use && figure('Size', bytes(use.bytes), [use.full && badge('warning', 'full'), use['max-bytes'] ? ` of ${bytes(use['max-bytes'])}` : 'estimated']),
       use && figure('Evicted keys', count(use['evicted-keys']), 'since the nodes started'),
       use?.changes && figure('Change feed', bytes(use.changes.bytes), `delay of recent reads: ${millis(use.changes['delay-ms'])}`),
-      figure('Lost writes', losses(measured['lost-writes']), 'cut off by failovers'),
+      figure('Lost writes', losses(measured['lost-writes']), 'lost in failovers'),
       figure('Discarded writes', losses(leaderless?.['discarded-writes'] ?? 0), 'by last write wins')),
     measured['not-heard'].length > 0 && h('p.stale', {}, badge('warning', 'Partial'), ` without the figures of ${names(measured['not-heard'])}.`),
   ];

@@ -88,7 +88,7 @@ public final class CommandManual {
         headings.put("transactions", "Transactions");
         headings.put("locks", "Locks");
         headings.put("tables", "Tables");
-        headings.put("levels", "Levels and receipts");
+        headings.put("levels", "Read modes and receipts");
         headings.put("connection", "Connection");
         headings.put("server", "Server");
         return headings;

@@ -52,7 +52,7 @@ public final class LevelCommands {
     public static Command prefix() {
         return Prefix.named("at", 2)
                 .categories(Command.Category.CONNECTION)
-                .summary("Runs a command at a consistency level of its own.")
+                .summary("Runs a command with a read mode, or a number of replicas, of its own.")
                 .syntax(
                         "<linearizable | causal | eventual | one | quorum | local_quorum | all> command [arg [arg ...]]")
                 .does((SessionPrefix) LevelCommands::parseAt);
@@ -62,7 +62,7 @@ public final class LevelCommands {
         return named("consistency")
                 .arity(-1)
                 .flags(NOSCRIPT, FAST, NO_MULTI)
-                .summary("Sets the consistency level of the connection, or answers it; table stands for that"
+                .summary("Sets the read mode of the connection, or answers it; table stands for the read mode"
                         + " of each key's table.")
                 .syntax("[linearizable | causal | eventual | table]")
                 .does(LevelCommands::consistency);

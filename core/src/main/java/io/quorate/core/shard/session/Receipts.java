@@ -52,7 +52,7 @@ public record Receipts(Partitions partitions, Function<String, Optional<Leaderle
         return LevelCommands.named("receipt")
                 .arity(1)
                 .flags(NOSCRIPT, FAST, NO_MULTI)
-                .summary("Tells what the last command about keys really got: table, level, version, how stale"
+                .summary("Tells what the last command about keys really got: table, read mode, version, how stale"
                         + " it can be at most, and who had what it wrote. Nil if it was refused, or its outcome"
                         + " is uncertain. The field session is the connection's token (see SESSION).")
                 .does(new Shortcut(this::last));
