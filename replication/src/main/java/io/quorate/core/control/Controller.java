@@ -34,8 +34,13 @@ public final class Controller {
     /// So many times as many partitions fill followers at once as change their sets: that takes no new epochs.
     private static final int FILLING_TIMES = 2;
 
+    /// A long copy waits so many times the time of a takeover for its silent receiver. By default that is 30 s, for
+    /// which the leader also keeps the receiver's backlog.
+    private static final int SILENT_LEARNER_TIMES = 3;
+
     private final ControllerConfig config;
     private final Rules rules;
+    private final long beginNanos;
     private final Trust trust;
     private final Reigns reigns = new Reigns();
     private final Laggards laggards = new Laggards();
@@ -52,6 +57,7 @@ public final class Controller {
     public Controller(ControllerConfig config, Rules rules, long nowNanos) {
         this.config = config;
         this.rules = rules;
+        beginNanos = nowNanos;
         this.trust = new Trust(config, nowNanos);
         conditions = new Conditions(config, trust, rules);
     }
@@ -219,10 +225,35 @@ public final class Controller {
             if (report.isEmpty()) return;
             Optional<Change> next = setChange
                     .continued(partition, state, report.get(), wanted(partition))
+                    .filter(_ -> !waitsForLearner(partition, state))
                     .filter(change -> isPrepared(partition, state, report.get(), change))
                     .or(() -> successor(partition, state, report.get()));
             if (next.isPresent()) changes.add(next.get());
             else if (report.get().isServing()) quiet.put(partition, report.get());
+        }
+
+        private boolean waitsForLearner(PartitionId partition, PartitionState state) {
+            return state.learner()
+                    .filter(node ->
+                            isAwaited(partition, node) && wanted(partition).contains(node))
+                    .isPresent();
+        }
+
+        /// True for a learner that has fallen silent during a long copy. A dropped learner deletes what it has, so a
+        /// node that pauses now and then would never get a large partition.
+        private boolean isAwaited(PartitionId partition, NodeId node) {
+            return state(partition).learner().filter(node::equals).isPresent()
+                    && metadata.members().isPresent(node)
+                    && !choice.isLiving(node)
+                    && (laggards.isBehind(partition, node, config.takeOverNanos()) || mayHaveMissed(node))
+                    && trust.silentNanos(node) < SILENT_LEARNER_TIMES * config.takeOverNanos();
+        }
+
+        /// True while this controller is too new to know the age of a copy. The node that pauses may be its
+        /// predecessor.
+        private boolean mayHaveMissed(NodeId learner) {
+            return nowNanos - beginNanos < config.takeOverNanos()
+                    && !seen.ended().contains(learner);
         }
 
         /// True if the leader can take the change without affecting requests. If it is not ready for another
@@ -460,7 +491,10 @@ public final class Controller {
             List<NodeId> wanted = ring.replicas(placement(partition), partition.number());
             ReplicaSet has = state(partition).established();
             if (has.size() >= wanted.size()) return wanted;
-            return new StandIns(metadata.members(), ring, node -> has.contains(node) || choice.isLiving(node))
+            return new StandIns(
+                            metadata.members(),
+                            ring,
+                            node -> has.contains(node) || choice.isLiving(node) || isAwaited(partition, node))
                     .replicas(placement(partition), partition.number());
         }
 

@@ -1,13 +1,15 @@
 package io.quorate.core.control;
 
 import io.quorate.core.identity.NodeId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The replicas that their leaders have long reported as behind, such as one that receives a snapshot.
+/// The replicas and learners that their leaders have long reported as behind, such as one that receives a snapshot.
 ///
 /// A new leader fetches all that it lacks before it serves, so a failover to such a replica would stall. The knowledge
-/// outlasts the leader's reports, which end just when a failover needs them.
+/// outlasts the leader's reports, which end just when a failover needs them. Such a learner has a long copy to lose.
 final class Laggards {
     /// The first and the last of the consecutive reports in which a living replica was behind.
     private record Lag(long firstNanos, long lastNanos) {}
@@ -26,7 +28,9 @@ final class Laggards {
     private void note(
             long now, PartitionId partition, PartitionState state, PartitionReport report, Observations seen) {
         Map<NodeId, Lag> before = lags.remove(partition);
-        for (NodeId node : state.current().nodes()) {
+        List<NodeId> watched = new ArrayList<>(state.current().nodes());
+        state.learner().ifPresent(watched::add);
+        for (NodeId node : watched) {
             boolean leads =
                     state.leader().filter(its -> its.node().equals(node)).isPresent();
             if (leads || report.caughtUp().contains(node)) continue;

@@ -83,6 +83,31 @@ class CatchUpStoryTest {
     }
 
     @Test
+    @Tag("slow")
+    void aNewReplicaKeepsALongCopyThroughAPause() {
+        var busy = new Busy(Rules.ALL, "partition=one");
+        SimNode<NodeProcess> learner = busy.copyToSpare();
+
+        busy.pause(learner);
+        busy.await(() -> !busy.story.now().isInvolved(new NodeId(3)));
+
+        assertThat(busy.beginCount).isOne();
+        assertThat(busy.story.partitions("t").getFirst().current().nodes()).contains(learner.id());
+    }
+
+    @Test
+    @Tag("slow")
+    void aLongCopyIsGivenUpOnceItsReceiverStaysSilent() {
+        var busy = new Busy(Rules.ALL, "partition=one");
+        busy.copyToSpare().kill();
+
+        busy.story.pass(25);
+        assertThat(busy.story.partitions("t").getFirst().learner()).isPresent();
+        busy.story.pass(10);
+        assertThat(busy.story.partitions("t").getFirst().learner()).isEmpty();
+    }
+
+    @Test
     @Tag("seeds")
     void aSnapshotGoesOnUnderAnotherLeader() {
         var busy = new Busy(Rules.ALL, "partition=one n=5", 5, VIEW_BYTES);
@@ -265,14 +290,41 @@ class CatchUpStoryTest {
         void returnUnder(long pauseNanos, IntFunction<String> line) {
             follower.kill();
             fill();
+            countBeginnings();
+            write(pauseNanos, line);
+            story.run.start(follower);
+        }
+
+        /// Lets a new node take the place of node 3, and returns it in the middle of its copy. That node
+        /// has become the controller, and has lost that office by a pause.
+        SimNode<NodeProcess> copyToSpare() {
+            fill();
+            countBeginnings();
+            SimNode<NodeProcess> spare = story.join();
+            story.pass(5);
+            story.request(new Rearrangement.Replace("n3", spare.id().toString()));
+            await(() -> beginCount > 0);
+            story.pass(3);
+            assertThat(story.controller()).isEqualTo(spare);
+            pause(spare);
+            story.pass(12);
+            assertThat(story.controller()).isNotEqualTo(spare);
+            assertThat(story.partitions("t").getFirst().learner()).contains(spare.id());
+            return spare;
+        }
+
+        void pause(SimNode<NodeProcess> node) {
+            node.running().life().pauseUntil(story.run.nowNanos() + 3 * Story.SECOND);
+            story.pass(3);
+        }
+
+        private void countBeginnings() {
             int code = id().code();
             story.run.fleet().network().watch(message -> {
                 if (message.inLog(code) instanceof Message.Chunk sent
                         && sent.snapshot().isRolling()
                         && RollingHead.of(sent.chunk()).isFirst()) beginCount++;
             });
-            write(pauseNanos, line);
-            story.run.start(follower);
         }
 
         /// Sends a write after each pause that follows a reply.
