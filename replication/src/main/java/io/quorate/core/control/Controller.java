@@ -242,11 +242,13 @@ public final class Controller {
         /// True for a learner that has fallen silent during a long copy. A dropped learner deletes what it has, so a
         /// node that pauses now and then would never get a large partition.
         private boolean isAwaited(PartitionId partition, NodeId node) {
+            long patienceNanos = SILENT_LEARNER_TIMES * config.takeOverNanos();
             return state(partition).learner().filter(node::equals).isPresent()
                     && metadata.members().isPresent(node)
                     && !choice.isLiving(node)
                     && (laggards.isBehind(partition, node, config.takeOverNanos()) || mayHaveMissed(node))
-                    && trust.silentNanos(node) < SILENT_LEARNER_TIMES * config.takeOverNanos();
+                    && trust.silentNanos(node) < patienceNanos
+                    && !laggards.isOftenSilent(partition, node, patienceNanos);
         }
 
         /// True while this controller is too new to know the age of a copy. The node that pauses may be its

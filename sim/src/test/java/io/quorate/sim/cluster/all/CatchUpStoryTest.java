@@ -88,7 +88,7 @@ class CatchUpStoryTest {
         var busy = new Busy(Rules.ALL, "partition=one");
         SimNode<NodeProcess> learner = busy.copyToSpare();
 
-        busy.pause(learner);
+        busy.pause(learner, 3);
         busy.await(() -> !busy.story.now().isInvolved(new NodeId(3)));
 
         assertThat(busy.beginCount).isOne();
@@ -104,6 +104,21 @@ class CatchUpStoryTest {
         busy.story.pass(25);
         assertThat(busy.story.partitions("t").getFirst().learner()).isPresent();
         busy.story.pass(10);
+        assertThat(busy.story.partitions("t").getFirst().learner()).isEmpty();
+    }
+
+    @Test
+    @Tag("slow")
+    void aLongCopyIsGivenUpIfItsReceiverIsSilentMostOfTheTime() {
+        var busy = new Busy(Rules.ALL, "partition=one");
+        SimNode<NodeProcess> learner = busy.copyToSpare();
+
+        for (int i = 0; i < 2; i++) {
+            busy.story.pass(1);
+            assertThat(busy.story.partitions("t").getFirst().learner()).isPresent();
+            busy.pause(learner, 25);
+        }
+
         assertThat(busy.story.partitions("t").getFirst().learner()).isEmpty();
     }
 
@@ -306,16 +321,16 @@ class CatchUpStoryTest {
             await(() -> beginCount > 0);
             story.pass(3);
             assertThat(story.controller()).isEqualTo(spare);
-            pause(spare);
+            pause(spare, 3);
             story.pass(12);
             assertThat(story.controller()).isNotEqualTo(spare);
             assertThat(story.partitions("t").getFirst().learner()).contains(spare.id());
             return spare;
         }
 
-        void pause(SimNode<NodeProcess> node) {
-            node.running().life().pauseUntil(story.run.nowNanos() + 3 * Story.SECOND);
-            story.pass(3);
+        void pause(SimNode<NodeProcess> node, int seconds) {
+            node.running().life().pauseUntil(story.run.nowNanos() + seconds * Story.SECOND);
+            story.pass(seconds);
         }
 
         private void countBeginnings() {
