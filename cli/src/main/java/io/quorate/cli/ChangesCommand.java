@@ -67,7 +67,7 @@ final class ChangesCommand implements Callable<Integer> {
 
     private @Nullable RespClient client;
 
-    /// When the feed last answered; empty before its first reply.
+    /// When the feed last answered, or the node first refused it for the time being; empty before that.
     private OptionalLong answeredNanos = OptionalLong.empty();
 
     @Override
@@ -126,9 +126,10 @@ final class ChangesCommand implements Callable<Integer> {
             } catch (IOException failure) {
                 disconnect();
                 String why = String.valueOf(failure.getMessage());
-                boolean mayPass = !(failure instanceof RespClient.RefusedException)
-                        || why.matches("(TRYAGAIN|CLUSTERDOWN|OVERLOADED|LOADING|BUSY) .*");
+                boolean isRefused = failure instanceof RespClient.RefusedException;
+                boolean mayPass = !isRefused || why.matches("(TRYAGAIN|CLUSTERDOWN|OVERLOADED|LOADING|BUSY) .*");
                 if (!mayPass) throw new IOException(why.replaceFirst("^ERR ", ""), failure);
+                if (isRefused && answeredNanos.isEmpty()) answeredNanos = OptionalLong.of(System.nanoTime());
                 if (answeredNanos.isEmpty() || System.nanoTime() - answeredNanos.getAsLong() > PATIENCE.toNanos())
                     throw failure;
                 Thread.sleep(PAUSE);

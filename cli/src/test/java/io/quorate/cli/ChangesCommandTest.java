@@ -7,6 +7,9 @@ import io.quorate.server.client.RespClient;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Sources;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,6 +82,29 @@ class ChangesCommandTest {
         Files.writeString(cursor, Files.readString(cursor).strip() + "\r\n", StandardCharsets.UTF_16);
         write("SET t:3 \u00ff");
         assertThat(lines()).singleElement().asString().contains("\"value\":{\"base64\":\"/w==\"}");
+    }
+
+    @Test
+    void itsFirstRequestIsRepeatedDuringAFailover() throws Exception {
+        try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var _ = Thread.ofPlatform().daemon().start(() -> refuse(server, "TRYAGAIN no leader", "ERR the second"));
+
+            Run run = Run.of("changes", "t", "--port", Integer.toString(server.getLocalPort()));
+
+            assertThat(run.err()).contains("the second");
+        }
+    }
+
+    /// Answers each connection by the next error.
+    private static void refuse(ServerSocket server, String... errors) {
+        for (String error : errors) {
+            try (Socket socket = server.accept()) {
+                socket.getOutputStream().write(("-" + error + "\r\n").getBytes(StandardCharsets.US_ASCII));
+                var _ = socket.getInputStream().readAllBytes();
+            } catch (IOException ended) {
+                return;
+            }
+        }
     }
 
     @Test
