@@ -26,7 +26,7 @@ final class Costs {
 
         private final String title;
 
-        /// The figure in docs/reference/performance.md.
+        /// The processor time for one request in µs, as `bench headline` has measured it on two cores.
         private final double published;
 
         Row(String title, double published) {

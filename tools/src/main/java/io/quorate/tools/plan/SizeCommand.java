@@ -215,7 +215,7 @@ final class SizeCommand extends ReportCommand {
         addTraffic(report, given, reads * requestBytes, writes * requestBytes, price);
         Report.Rows basis = report.table("basis", "benchmark", "CPU microseconds", "from");
         for (Costs.Row row : used)
-            basis.add(row.title(), Figure.number(costs.micros(row)), costs.isMeasured(row) ? "--bench" : "the manual");
+            basis.add(row.title(), Figure.number(costs.micros(row)), costs.isMeasured(row) ? "--bench" : "built in");
         print(report.say(
                 "This is an estimate from small GETs and SETs on data in memory. Large values, transactions and reads from"
                         + " disk cost more: measure before you buy."));
