@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "headline",
         description = {
-            "Measures the published figures beside Redis 8, Valkey, Kvrocks and etcd, within half an hour.",
+            "Measures the published figures beside Redis 8, Valkey, Kvrocks and etcd, in 30 to 40 minutes.",
             "Writes their tables into README.md and docs/reference/performance.md of this checkout, and their chart. Leave the machine alone meanwhile."
         },
         mixinStandardHelpOptions = true)
