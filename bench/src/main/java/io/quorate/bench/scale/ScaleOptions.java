@@ -9,7 +9,7 @@ import java.util.TreeSet;
 ///
 /// @param launcher path of the script `quorate`
 /// @param realCounts the sizes of the real clusters; none if only the simulator is to run
-/// @param simulatedCounts those of the simulated ones
+/// @param simulatedCounts those of the simulated ones; the size of the largest real cluster is added if any is larger
 /// @param rate writes a second for each real node
 /// @param burst writes for each node that are sent together
 /// @param warmUpWrites writes for each node before the first window
@@ -26,7 +26,7 @@ public record ScaleOptions(
     /// @throws IllegalArgumentException if a number is out of its range
     public ScaleOptions {
         realCounts = counts("--nodes", realCounts, 16);
-        simulatedCounts = counts("--simulated", simulatedCounts, 128);
+        simulatedCounts = linked(counts("--simulated", simulatedCounts, 128), realCounts);
         require(!realCounts.isEmpty() || !simulatedCounts.isEmpty(), "--nodes or --simulated", "other than 0");
         require(rate >= 1, "--rate", "at least 1");
         require(burst >= 1 && burst <= 1_024, "--burst", "from 1 to 1024");
@@ -38,6 +38,14 @@ public record ScaleOptions(
         if (given.equals(List.of(0))) return List.of();
         require(given.stream().allMatch(count -> count >= 3 && count <= max), option, "from 3 to " + max + ", or 0");
         return List.copyOf(new TreeSet<>(given));
+    }
+
+    /// The prediction passes from real to simulated clusters at a size that both have.
+    private static List<Integer> linked(List<Integer> simulated, List<Integer> real) {
+        if (real.isEmpty() || simulated.isEmpty() || simulated.getLast() <= real.getLast()) return simulated;
+        var all = new TreeSet<>(simulated);
+        all.add(real.getLast());
+        return List.copyOf(all);
     }
 
     private static void require(boolean holds, String option, String range) {

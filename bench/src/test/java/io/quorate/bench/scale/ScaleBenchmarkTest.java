@@ -53,6 +53,19 @@ class ScaleBenchmarkTest {
         assertThat(text.toString(StandardCharsets.UTF_8)).contains("1.50 MISSED");
     }
 
+    @Test
+    void theLargestRealSizeIsSimulatedTooIfThePredictionGoesBeyondIt() {
+        assertThat(simulatedBeside(List.of(3, 6), List.of(9, 100))).containsExactly(6, 9, 100);
+        assertThat(simulatedBeside(List.of(3, 9), List.of(9, 100))).containsExactly(9, 100);
+        assertThat(simulatedBeside(List.of(3, 9), List.of(6))).containsExactly(6);
+        assertThat(simulatedBeside(List.of(3, 9), List.of(0))).isEmpty();
+    }
+
+    private static List<Integer> simulatedBeside(List<Integer> real, List<Integer> simulated) {
+        var options = new ScaleOptions("none", real, simulated, 1, 1, 0, Duration.ofSeconds(1), Path.of("unused"));
+        return options.simulatedCounts();
+    }
+
     /// @param frames those of a write at 100 nodes, where it has one at 9
     private record Growing(double frames) implements ScaleBenchmark.Simulator {
         @Override
