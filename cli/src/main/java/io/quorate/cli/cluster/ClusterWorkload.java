@@ -9,7 +9,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -183,8 +182,8 @@ public final class ClusterWorkload implements AutoCloseable {
     public List<String> violations() throws InterruptedException {
         List<String> wrong = new ArrayList<>();
         for (Episode episode : takeOver()) {
-            Map<String, String> found = readBack(episode);
-            wrong.addAll(episode.violations(found));
+            readBack(episode);
+            wrong.addAll(episode.violations());
         }
         synchronized (this) {
             wrong.addAll(surprises);
@@ -202,15 +201,16 @@ public final class ClusterWorkload implements AutoCloseable {
         return taken;
     }
 
-    private Map<String, String> readBack(Episode episode) throws InterruptedException {
-        long begun = System.nanoTime();
+    private void readBack(Episode episode) throws InterruptedException {
+        long progressNanos = System.nanoTime();
         for (int attempt = 0; ; attempt++) {
+            int before = episode.progress();
             try (var client = new RespClient(cluster.address(attempt % cluster.size()), READ_BACK_MILLIS)) {
-                Map<String, String> found = episode.readAll(CLIENTS, client);
-                episode.deleteAll(client);
-                return found;
+                episode.readAndDelete(CLIENTS, client);
+                return;
             } catch (IOException elsewhere) {
-                if (System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(SILENCE_SECONDS_MAX)) {
+                if (episode.progress() > before) progressNanos = System.nanoTime();
+                if (System.nanoTime() - progressNanos > TimeUnit.SECONDS.toNanos(SILENCE_SECONDS_MAX)) {
                     throw new IllegalStateException(
                             "written data cannot be read back: " + elsewhere + "; " + cluster.output(), elsewhere);
                 }

@@ -35,6 +35,12 @@ final class Episode {
     private final History<Counter.Operation, Long> counters = new History<>();
     private int underWay;
 
+    /// The values that were read back, by key.
+    private final Map<String, String> found = new LinkedHashMap<>();
+
+    private int readCount;
+    private int deletedCount;
+
     /// @param prefix part of the keys' names, after the kind
     /// @param tables the beginnings of keys, such as `orders:`, which are used in turn
     Episode(String prefix, List<String> tables) {
@@ -120,35 +126,59 @@ final class Episode {
 
     // ---- In the end ----
 
-    /// Reads all keys back, so that losses show even if no client has read them again.
+    /// Reads all keys back, so that losses show even if no client has read them again. Then deletes them, so that a
+    /// long
+    /// run does not fill the disk. After a failure, the next call goes on where this one has stopped.
     ///
     /// @param reader number of the reading client
-    /// @return the values by key
     /// @throws IOException if the node refuses or disconnects: try another one
-    Map<String, String> readAll(int reader, RespClient client) throws IOException {
-        Map<String, String> found = new LinkedHashMap<>();
+    void readAndDelete(int reader, RespClient client) throws IOException {
         List<String> all = new ArrayList<>(registerKeys());
-        for (int from = 0; from < all.size(); from += BATCH) {
-            List<String> batch = all.subList(from, Math.min(all.size(), from + BATCH));
-            List<Invocation<Register.Operation>> sent = batch.stream()
-                    .map(key -> registers.invoke(reader, key, new Register.Read(), System.nanoTime()))
-                    .toList();
-            client.send(batch.stream().map(key -> new String[] {"GET", key}).toList());
-            for (int i = 0; i < batch.size(); i++) {
-                String key = batch.get(i);
-                Object reply = client.receive();
-                if (reply instanceof Refused(String why)) throw new IOException(why);
-                Optional<String> value = Optional.ofNullable(reply).map(Object::toString);
-                registers.complete(sent.get(i), new Register.Found(value), System.nanoTime());
-                value.ifPresent(there -> found.put(key, there));
-            }
+        while (readCount < all.size()) readRegisters(reader, client, batchOf(all, readCount));
+        all.addAll(counterKeys());
+        while (readCount < all.size()) {
+            String key = all.get(readCount);
+            var _ = keep(key, client.ask("GET", key));
         }
-        for (String key : counterKeys()) {
-            Object reply = client.ask("GET", key);
-            if (reply instanceof Refused(String why)) throw new IOException(why);
-            if (reply != null) found.put(key, reply.toString());
+        // In the order of a connection, deletions may run one at a time: slower than the clients write new keys.
+        var _ = client.ask("CLIENT", "CAPA", "key-order");
+        while (deletedCount < all.size()) delete(client, batchOf(all, deletedCount));
+    }
+
+    /// The number of keys that were read back, plus those that were deleted.
+    int progress() {
+        return readCount + deletedCount;
+    }
+
+    private static List<String> batchOf(List<String> keys, int from) {
+        return keys.subList(from, Math.min(keys.size(), from + BATCH));
+    }
+
+    private void readRegisters(int reader, RespClient client, List<String> batch) throws IOException {
+        List<Invocation<Register.Operation>> sent = batch.stream()
+                .map(key -> registers.invoke(reader, key, new Register.Read(), System.nanoTime()))
+                .toList();
+        client.send(batch.stream().map(key -> new String[] {"GET", key}).toList());
+        for (int i = 0; i < batch.size(); i++) {
+            Optional<String> value = keep(batch.get(i), client.receive());
+            registers.complete(sent.get(i), new Register.Found(value), System.nanoTime());
         }
-        return found;
+    }
+
+    private Optional<String> keep(String key, @Nullable Object reply) throws IOException {
+        if (reply instanceof Refused(String why)) throw new IOException(why);
+        Optional<String> value = Optional.ofNullable(reply).map(Object::toString);
+        value.ifPresent(there -> found.put(key, there));
+        readCount++;
+        return value;
+    }
+
+    private void delete(RespClient client, List<String> batch) throws IOException {
+        client.send(batch.stream().map(key -> new String[] {"DEL", key}).toList());
+        for (int i = 0; i < batch.size(); i++) {
+            var _ = client.receive(); // a refused deletion only wastes space
+            deletedCount++;
+        }
     }
 
     private SequencedSet<String> registerKeys() {
@@ -159,21 +189,8 @@ final class Episode {
         return counters.callsByKey().sequencedKeySet();
     }
 
-    /// Deletes the keys, so that a long run does not fill the disk.
-    void deleteAll(RespClient client) throws IOException {
-        List<String> all = new ArrayList<>(registerKeys());
-        all.addAll(counterKeys());
-        for (int from = 0; from < all.size(); from += BATCH) {
-            List<String> batch = all.subList(from, Math.min(all.size(), from + BATCH));
-            client.send(batch.stream().map(key -> new String[] {"DEL", key}).toList());
-            for (int i = 0; i < batch.size(); i++) client.receive(); // a refused deletion only wastes space
-        }
-    }
-
-    /// Checks the history; empty if every reply can be explained.
-    ///
-    /// @param found result of [#readAll]
-    List<String> violations(Map<String, String> found) {
+    /// Checks the history, after [#readAndDelete]; empty if every reply can be explained.
+    List<String> violations() {
         List<String> wrong = new ArrayList<>();
         Map<String, String> foundRegisters = new LinkedHashMap<>(found);
         Map<String, Long> foundCounters = new LinkedHashMap<>();
