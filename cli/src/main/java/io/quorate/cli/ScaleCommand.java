@@ -37,7 +37,8 @@ final class ScaleCommand implements Callable<Integer> {
             names = "--simulated",
             paramLabel = "N",
             split = ",",
-            description = "Sizes of the simulated clusters, or 0 for none (default: 3,9,36,100).")
+            description = "Sizes of the simulated clusters, or 0 for none (default: 3,9,36,100). If any is larger"
+                    + " than the real ones, the largest real size is simulated too.")
     private List<Integer> simulatedCounts = List.of(3, 9, 36, 100);
 
     @Option(

@@ -127,8 +127,7 @@ final class Episode {
     // ---- In the end ----
 
     /// Reads all keys back, so that losses show even if no client has read them again. Then deletes them, so that a
-    /// long
-    /// run does not fill the disk. After a failure, the next call goes on where this one has stopped.
+    /// long run does not fill the disk. After a failure, the next call goes on where this one has stopped.
     ///
     /// @param reader number of the reading client
     /// @throws IOException if the node refuses or disconnects: try another one
