@@ -116,6 +116,11 @@ final class Clients implements AutoCloseable {
         return histories.takeLongestSilence();
     }
 
+    /// See [ClusterWorkload#takeStalls].
+    List<String> takeStalls() {
+        return histories.takeStalls();
+    }
+
     /// Checks what the other tables have kept, once the cluster is whole again.
     void checkLosses(Set<Ledger.Harm> harms) throws InterruptedException {
         List<Thread> checks = ledgers.stream()

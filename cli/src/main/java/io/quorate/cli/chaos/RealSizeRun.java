@@ -160,7 +160,7 @@ public final class RealSizeRun {
                 if (bytes > settledBytes * 5 / 4 + (NODES * 256L << 20)) fail("the disk space grew");
                 say("job queue: " + queue.finish());
             }
-            var _ = clients.checkHistories();
+            checkHistories();
             say("change feed: " + clients.checkFeed(operator));
             ballast.checkAll(operator);
             say("\n" + clients.summary() + "\n\n" + resources);
@@ -222,6 +222,7 @@ public final class RealSizeRun {
 
         private void checkHistories() throws InterruptedException {
             silence = Collections.max(List.of(silence, clients.checkHistories()));
+            for (String stall : clients.takeStalls()) say(clock() + "  slow: " + stall);
             checkedNanos = System.nanoTime();
         }
 

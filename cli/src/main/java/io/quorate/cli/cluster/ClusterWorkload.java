@@ -4,7 +4,9 @@ import io.quorate.cli.cluster.Episode.Sent;
 import io.quorate.server.client.RespClient;
 import io.quorate.server.client.RespClient.Refused;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -58,6 +60,7 @@ public final class ClusterWorkload implements AutoCloseable {
     private final String ballast;
 
     private final List<String> surprises = new ArrayList<>();
+    private final List<String> stalls = new ArrayList<>();
     /// The codes of all error replies.
     private final Set<String> errors = new TreeSet<>();
 
@@ -162,6 +165,13 @@ public final class ClusterWorkload implements AutoCloseable {
         return Duration.ofNanos(longest);
     }
 
+    /// The replies for which the read-back has waited in vain since the last call. It then asked another node.
+    public synchronized List<String> takeStalls() {
+        List<String> taken = List.copyOf(stalls);
+        stalls.clear();
+        return taken;
+    }
+
     /// Stops the clients after their current requests.
     @Override
     public void close() {
@@ -205,10 +215,12 @@ public final class ClusterWorkload implements AutoCloseable {
         long progressNanos = System.nanoTime();
         for (int attempt = 0; ; attempt++) {
             int before = episode.progress();
-            try (var client = new RespClient(cluster.address(attempt % cluster.size()), READ_BACK_MILLIS)) {
+            int node = attempt % cluster.size();
+            try (var client = new RespClient(cluster.address(node), READ_BACK_MILLIS)) {
                 episode.readAndDelete(CLIENTS, client);
                 return;
             } catch (IOException elsewhere) {
+                if (elsewhere instanceof SocketTimeoutException) stalled(node, episode);
                 if (episode.progress() > before) progressNanos = System.nanoTime();
                 if (System.nanoTime() - progressNanos > TimeUnit.SECONDS.toNanos(SILENCE_SECONDS_MAX)) {
                     throw new IllegalStateException(
@@ -217,6 +229,11 @@ public final class ClusterWorkload implements AutoCloseable {
                 TimeUnit.MILLISECONDS.sleep(AGAIN_MILLIS);
             }
         }
+    }
+
+    private synchronized void stalled(int node, Episode episode) {
+        stalls.add(ClusterProcesses.name(node) + " has not answered " + episode.nextRequest() + " within "
+                + READ_BACK_MILLIS / 1_000 + " s, at " + Instant.now());
     }
 
     // ---- A client ----

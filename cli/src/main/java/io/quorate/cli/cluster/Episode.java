@@ -149,6 +149,14 @@ final class Episode {
         return readCount + deletedCount;
     }
 
+    /// The request at which [#readAndDelete] has failed.
+    String nextRequest() {
+        List<String> all = new ArrayList<>(registerKeys());
+        all.addAll(counterKeys());
+        if (readCount < all.size()) return "GET " + all.get(readCount);
+        return deletedCount < all.size() ? "DEL " + all.get(deletedCount) : "CLIENT CAPA";
+    }
+
     private static List<String> batchOf(List<String> keys, int from) {
         return keys.subList(from, Math.min(keys.size(), from + BATCH));
     }

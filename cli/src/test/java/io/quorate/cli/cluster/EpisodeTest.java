@@ -29,6 +29,7 @@ class EpisodeTest {
     @Test
     void keysAreNotTakenForLostIfTheConnectionBreaksWhileTheyAreDeleted() throws IOException {
         assertThatIOException().isThrownBy(() -> requestsFor("+x", "+y", "+1", "+OK", ":1"));
+        assertThat(episode.nextRequest()).isEqualTo("DEL b");
 
         assertThat(requestsFor("+OK", ":1", ":1")).isEqualTo("CLIENT CAPA key-order DEL b DEL c");
         assertThat(episode.violations()).isEmpty();
@@ -38,6 +39,7 @@ class EpisodeTest {
     void readingGoesOnAtTheKeyThatWasRefused() throws IOException {
         assertThatIOException().isThrownBy(() -> requestsFor("+x", "-TRYAGAIN no leader"));
         assertThat(episode.progress()).isOne();
+        assertThat(episode.nextRequest()).isEqualTo("GET b");
 
         assertThat(requestsFor("+y", "+1", "+OK", ":1", ":1", ":1"))
                 .isEqualTo("GET b GET c CLIENT CAPA key-order DEL a DEL b DEL c");
