@@ -103,18 +103,15 @@ final class BenchCommand implements Runnable {
                 description = "Elements of the largest collections, at least 100 (default: ${DEFAULT-VALUE}).")
         private long elements;
 
-        @Option(
-                names = "--folder",
-                paramLabel = "DIR",
-                description = "Folder for the rows during the run (default: a temporary folder).")
-        private @Nullable Path folder;
+        @CommandLine.Mixin
+        private FolderOption folder;
 
         @Override
         @SuppressWarnings("SystemOut") // the table is what the command is for
         public Integer call() throws IOException {
             if (elements < 100)
                 throw new IllegalArgumentException("--elements: " + elements + " (must be at least 100)");
-            CommandCosts.run(elements, folder(folder), System.out);
+            CommandCosts.run(elements, folder.create(), System.out);
             return 0;
         }
     }
@@ -175,11 +172,8 @@ final class BenchCommand implements Runnable {
         @Option(names = "--markdown", description = "Print the report as a Markdown table.")
         private boolean markdown;
 
-        @Option(
-                names = "--folder",
-                paramLabel = "DIR",
-                description = "Folder for the nodes' data (default: a temporary folder).")
-        private @Nullable Path folder;
+        @CommandLine.Mixin
+        private FolderOption folder;
 
         @Override
         @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
@@ -193,7 +187,7 @@ final class BenchCommand implements Runnable {
                     only,
                     port == null ? OptionalInt.empty() : OptionalInt.of(port),
                     markdown,
-                    folder(folder));
+                    folder.create());
             return new AgingBenchmark(options).run(System.out, System.err) ? 0 : 1;
         }
     }
@@ -238,12 +232,8 @@ final class BenchCommand implements Runnable {
         @Option(names = "--markdown", description = "Print the report as a Markdown table.")
         private boolean markdown;
 
-        @Option(
-                names = "--folder",
-                paramLabel = "DIR",
-                description = "Folder for the servers' data, which decides which disk is measured (default: a temporary"
-                        + " folder).")
-        private @Nullable Path folder;
+        @CommandLine.Mixin
+        private FolderOption folder;
     }
 
     /// The option of the comparisons that start clusters.
@@ -349,7 +339,7 @@ final class BenchCommand implements Runnable {
                     only,
                     windows.markdown,
                     pinned,
-                    folder(windows.folder));
+                    windows.folder.create());
         }
     }
 
@@ -426,7 +416,7 @@ final class BenchCommand implements Runnable {
                     windows.valueBytes,
                     fillKeys,
                     windows.markdown,
-                    folder(windows.folder));
+                    windows.folder.create());
             return new ApplicationsBenchmark(options, System.err).run(System.out) ? 0 : 1;
         }
     }
@@ -496,15 +486,9 @@ final class BenchCommand implements Runnable {
                     only,
                     kills,
                     windows.markdown,
-                    folder(windows.folder));
+                    windows.folder.create());
             return new ClusterBenchmark(options).run(System.out, System.err) ? 0 : 1;
         }
-    }
-
-    static Path folder(@Nullable Path given) throws IOException {
-        return given == null
-                ? Path.of(System.getProperty("java.io.tmpdir"))
-                : Files.createDirectories(given.toAbsolutePath());
     }
 
     static String launcher() {

@@ -6,11 +6,10 @@ import io.quorate.bench.cores.LoadedNode;
 import io.quorate.core.identity.ShardId;
 import io.quorate.server.StartException;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `quorate bench cores`.
@@ -42,11 +41,8 @@ final class CoresCommand implements Callable<Integer> {
             description = "Load before the first window of a row (default: ${DEFAULT-VALUE}).")
     private double warmUpSeconds = 8;
 
-    @Option(
-            names = "--folder",
-            paramLabel = "DIR",
-            description = "Folder for the nodes' data (default: a temporary folder).")
-    private @Nullable Path folder;
+    @Mixin
+    private FolderOption folder;
 
     /// Makes this process a measured node with so many shards.
     @Option(names = "--node", hidden = true)
@@ -56,7 +52,7 @@ final class CoresCommand implements Callable<Integer> {
     @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
     public Integer call() throws IOException, StartException {
         if (nodeShardCount > 0) {
-            LoadedNode.serve(nodeShardCount, keyCount, BenchCommand.folder(folder), System.in, System.out);
+            LoadedNode.serve(nodeShardCount, keyCount, folder.create(), System.in, System.out);
             return 0;
         }
         var options = new CoresOptions(
@@ -66,7 +62,7 @@ final class CoresCommand implements Callable<Integer> {
                 repeats,
                 Duration.ofMillis(Math.round(windowSeconds * 1_000)),
                 Duration.ofMillis(Math.round(warmUpSeconds * 1_000)),
-                BenchCommand.folder(folder));
+                folder.create());
         return new CoresBenchmark(options, System.out).run() ? 0 : 1;
     }
 }

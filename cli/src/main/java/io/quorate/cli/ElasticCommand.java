@@ -3,12 +3,11 @@ package io.quorate.cli;
 import io.quorate.bench.cluster.ClusterOptions;
 import io.quorate.bench.cluster.ElasticBenchmark;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `quorate bench elastic`.
@@ -68,11 +67,8 @@ final class ElasticCommand implements Callable<Integer> {
     @Option(names = "--no-peers", description = "Leave out the comparison with etcd.")
     private boolean withoutPeers;
 
-    @Option(
-            names = "--folder",
-            paramLabel = "DIR",
-            description = "Folder for the nodes' data (default: a temporary folder).")
-    private @Nullable Path folder;
+    @Mixin
+    private FolderOption folder;
 
     @Override
     @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
@@ -93,7 +89,7 @@ final class ElasticCommand implements Callable<Integer> {
                 only,
                 1,
                 false,
-                BenchCommand.folder(folder));
+                folder.create());
         return new ElasticBenchmark(options, BenchCommand.seconds(changeSeconds), System.out).run(options.peers())
                 ? 0
                 : 1;

@@ -3,11 +3,9 @@ package io.quorate.cli;
 import io.quorate.bench.headline.HeadlineBenchmark;
 import io.quorate.server.config.Build;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /// `quorate bench headline`.
 @Command(
@@ -18,17 +16,13 @@ import picocli.CommandLine.Option;
         },
         mixinStandardHelpOptions = true)
 final class HeadlineCommand implements Callable<Integer> {
-    @Option(
-            names = "--folder",
-            paramLabel = "DIR",
-            description = "Folder for the servers' data (default: a temporary folder).")
-    private @Nullable Path folder;
+    @Mixin
+    private FolderOption folder;
 
     @Override
     @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
     public Integer call() throws IOException, InterruptedException {
-        new HeadlineBenchmark(BenchCommand.launcher(), Build.commit(), BenchCommand.folder(folder))
-                .run(System.out, System.err);
+        new HeadlineBenchmark(BenchCommand.launcher(), Build.commit(), folder.create()).run(System.out, System.err);
         return 0;
     }
 }

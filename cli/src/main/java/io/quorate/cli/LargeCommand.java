@@ -3,11 +3,10 @@ package io.quorate.cli;
 import io.quorate.bench.large.LargeBenchmark;
 import io.quorate.bench.large.LargeOptions;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `quorate bench large`.
@@ -33,11 +32,8 @@ final class LargeCommand implements Callable<Integer> {
             description = "Length of a server's load (default: ${DEFAULT-VALUE}).")
     private double minutes = 20;
 
-    @Option(
-            names = "--folder",
-            paramLabel = "DIR",
-            description = "Folder for the servers' data (default: a temporary folder).")
-    private @Nullable Path folder;
+    @Mixin
+    private FolderOption folder;
 
     @Override
     @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
@@ -47,7 +43,7 @@ final class LargeCommand implements Callable<Integer> {
                 keyCount,
                 megabytes * 1_000_000L,
                 Duration.ofSeconds(Math.round(minutes * 60)),
-                BenchCommand.folder(folder));
+                folder.create());
         return new LargeBenchmark(options, System.out).run() ? 0 : 1;
     }
 }

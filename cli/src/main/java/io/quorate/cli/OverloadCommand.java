@@ -2,10 +2,9 @@ package io.quorate.cli;
 
 import io.quorate.bench.cluster.OverloadBenchmark;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `quorate bench overload`.
@@ -32,16 +31,13 @@ final class OverloadCommand implements Callable<Integer> {
             description = "Load before the peak is measured (default: ${DEFAULT-VALUE} s).")
     private double warmUpSeconds;
 
-    @Option(
-            names = "--folder",
-            paramLabel = "DIR",
-            description = "Folder for the nodes' data (default: a temporary folder).")
-    private @Nullable Path folder;
+    @Mixin
+    private FolderOption folder;
 
     @Override
     @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
     public Integer call() throws IOException {
-        return new OverloadBenchmark(BenchCommand.launcher(), BenchCommand.folder(folder), System.out)
+        return new OverloadBenchmark(BenchCommand.launcher(), folder.create(), System.out)
                         .run(BenchCommand.seconds(warmUpSeconds), BenchCommand.seconds(windowSeconds))
                 ? 0
                 : 1;

@@ -2,11 +2,9 @@ package io.quorate.cli;
 
 import io.quorate.bench.cluster.RegionsBenchmark;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /// `quorate bench regions`.
 @Command(
@@ -19,15 +17,12 @@ import picocli.CommandLine.Option;
         sortOptions = false)
 final class RegionsCommand implements Callable<Integer> {
 
-    @Option(
-            names = "--folder",
-            paramLabel = "DIR",
-            description = "Folder for the nodes' data (default: a temporary folder).")
-    private @Nullable Path folder;
+    @Mixin
+    private FolderOption folder;
 
     @Override
     @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
     public Integer call() throws IOException {
-        return new RegionsBenchmark(BenchCommand.launcher(), BenchCommand.folder(folder), System.out).run() ? 0 : 1;
+        return new RegionsBenchmark(BenchCommand.launcher(), folder.create(), System.out).run() ? 0 : 1;
     }
 }

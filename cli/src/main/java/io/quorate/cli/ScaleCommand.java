@@ -6,13 +6,12 @@ import io.quorate.bench.scale.Usage;
 import io.quorate.sim.cluster.scale.LoadTrial;
 import io.quorate.sim.cluster.scale.ScaleTrial;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `quorate bench scale`.
@@ -62,11 +61,8 @@ final class ScaleCommand implements Callable<Integer> {
     @Option(names = "--window", paramLabel = "SECONDS", description = "Length of a window (default: ${DEFAULT-VALUE}).")
     private double windowSeconds = 5;
 
-    @Option(
-            names = "--folder",
-            paramLabel = "DIR",
-            description = "Folder for the nodes' data (default: a temporary folder).")
-    private @Nullable Path folder;
+    @Mixin
+    private FolderOption folder;
 
     @Override
     @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
@@ -79,7 +75,7 @@ final class ScaleCommand implements Callable<Integer> {
                 burst,
                 warmUpWrites,
                 Duration.ofMillis(Math.round(windowSeconds * 1_000)),
-                BenchCommand.folder(folder));
+                folder.create());
         return new ScaleBenchmark(options, new Trials(), System.out, System.err).run() ? 0 : 1;
     }
 
