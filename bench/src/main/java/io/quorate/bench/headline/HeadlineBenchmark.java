@@ -35,8 +35,11 @@ public record HeadlineBenchmark(String launcher, String commit, Path folder) {
     private static final Duration WINDOW = Duration.ofMillis(1_500);
     private static final Duration WARM_UP = Duration.ofSeconds(12);
 
-    /// Gives each row of `redis-benchmark` 800,000 requests.
-    private static final Duration PEERS_WARM_UP = Duration.ofSeconds(24);
+    /// Gives a window of `redis-benchmark` 200,000 requests.
+    private static final Duration PEERS_WINDOW = Duration.ofSeconds(1);
+
+    /// Gives each row of `redis-benchmark` 700,000 requests.
+    private static final Duration PEERS_WARM_UP = Duration.ofSeconds(21);
 
     /// Three nodes compile on the same cores.
     private static final Duration CLUSTER_WARM_UP = Duration.ofSeconds(30);
@@ -101,7 +104,7 @@ public record HeadlineBenchmark(String launcher, String commit, Path folder) {
                 Optional.of(ServerCommand.REDIS),
                 Optional.of(ServerCommand.quorate(launcher)),
                 REPEATS,
-                WINDOW,
+                section == Section.PEERS ? PEERS_WINDOW : WINDOW,
                 section == Section.PEERS ? PEERS_WARM_UP : WARM_UP,
                 KEYS,
                 VALUE_BYTES,

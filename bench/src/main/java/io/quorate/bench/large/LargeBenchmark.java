@@ -34,9 +34,6 @@ public final class LargeBenchmark {
     private static final int VALUE_BYTES = 100;
     private static final int WINDOW_COUNT = 20;
 
-    /// Keys in a request of the fill, which is not measured.
-    private static final int FILLED_TOGETHER = 100;
-
     /// Least rate of the last quarter beside the first. Such a decline is within the noise of a long run.
     private static final double STEADY = 0.9;
 
@@ -135,12 +132,8 @@ public final class LargeBenchmark {
     }
 
     private void fill(ServerProcess server) throws IOException {
-        int each = (int) Math.min(FILLED_TOGETHER, keys.count());
-        var firsts = new Share(
-                server.address(), Math.ceilDiv(keys.count(), each), i -> Math.min(i * each, keys.count() - each));
-        LoadResult result =
-                LoadGenerator.fill(firsts, keys, Request.setFollowing(each, VALUE_BYTES), CONNECTIONS, 1, 0);
-        out.println("  fill by MSET of " + each + ": " + result.summary());
+        LoadResult result = LoadGenerator.fillByMset(server.address(), keys, VALUE_BYTES, CONNECTIONS);
+        out.println("  fill by MSET: " + result.summary());
     }
 
     private static long writtenBytes(ServerProcess server) throws IOException {

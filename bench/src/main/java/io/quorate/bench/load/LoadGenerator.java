@@ -12,6 +12,11 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Error replies and replies of an unexpected type are counted and reported in the result. A connection that breaks, or
 /// that returns nothing for half a minute, ends the run with an [IOException].
 public final class LoadGenerator {
+    /// Limits of one request of [#fillByMset].
+    private static final int MSET_KEYS_MAX = 100;
+
+    private static final int MSET_VALUES_BYTES_MAX = 1 << 20;
+
     private LoadGenerator() {}
 
     /// Called when the measured window opens and closes, on the generator's thread and next to its clock readings: the
@@ -65,6 +70,17 @@ public final class LoadGenerator {
             loop.runOut();
             return meter.stop().result(loop.tally());
         }
+    }
+
+    /// Writes every key with `MSET`, for a fill that is not measured. The last request may write some keys again.
+    ///
+    /// @return a result whose `operations` are the requests without errors
+    public static LoadResult fillByMset(InetSocketAddress server, KeySpace keys, int valueBytes, int connections)
+            throws IOException {
+        int fitting = Math.clamp(MSET_VALUES_BYTES_MAX / Math.max(1, valueBytes), 1, MSET_KEYS_MAX);
+        int each = (int) Math.min(fitting, keys.count());
+        var firsts = new Share(server, Math.ceilDiv(keys.count(), each), i -> Math.min(i * each, keys.count() - each));
+        return fill(firsts, keys, Request.setFollowing(each, valueBytes), connections, 1, 0);
     }
 
     /// Warms the server up, then measures.

@@ -5,7 +5,8 @@ import io.quorate.bench.figures.Figures;
 import io.quorate.bench.figures.Machine;
 import io.quorate.bench.figures.Reading;
 import io.quorate.bench.load.KeySpace;
-import io.quorate.bench.load.Request;
+import io.quorate.bench.load.LoadGenerator;
+import io.quorate.bench.load.LoadResult;
 import io.quorate.bench.peer.Durability;
 import io.quorate.bench.peer.ServerCommand;
 import io.quorate.bench.peer.ServerProcess;
@@ -25,6 +26,10 @@ public final class PeerBenchmark {
 
     /// Requests for each second of a window, because `redis-benchmark` has no time limit.
     private static final long REQUESTS_PER_SECOND = 200_000;
+
+    /// Kvrocks gets this fraction of the requests, because it would otherwise take half of the time. Its collections
+    /// thus stay smaller, which is in its favour.
+    private static final int KVROCKS_PARTS = 4;
 
     /// The warm-up of all rows together is as long as that of the other benchmarks.
     private static final int WARM_UP_PARTS = PeerRow.ALL.size();
@@ -103,8 +108,19 @@ public final class PeerBenchmark {
         ServerProcess server = ServerProcess.start(command, Durability.BUFFERED, options.folder());
         servers.add(server);
         notes.add(command.name() + ": " + server.version() + " (" + command + ")");
-        if (rows.stream().anyMatch(PeerRow::usesLoadedKeys))
-            SingleNodeBenchmark.fill(server, KeySpace.of(keyCount), Request.set(options.valueBytes()));
+        if (rows.stream().anyMatch(PeerRow::usesLoadedKeys)) fill(server);
+    }
+
+    private void fill(ServerProcess server) throws IOException {
+        LoadResult result;
+        try {
+            result = LoadGenerator.fillByMset(
+                    server.address(), KeySpace.of(keyCount), options.valueBytes(), CONNECTIONS);
+        } catch (IOException failure) {
+            throw SingleNodeBenchmark.died(server, failure);
+        }
+        if (!result.errors().isEmpty())
+            throw new IOException(server.name() + " returned errors while its keys were written: " + result.errors());
     }
 
     private void measure(PeerRow row, PrintStream progress) throws IOException, InterruptedException {
@@ -134,7 +150,8 @@ public final class PeerBenchmark {
             throws IOException, InterruptedException {
         String request = row.request().replace("VALUE", "x".repeat(options.valueBytes()));
         String load = String.format(Locale.ROOT, "-c %d -P %d -r %d %s", CONNECTIONS, PIPELINE, keyCount, request);
-        return RedisBenchmark.run(server, load, row.command(), requestsIn(window));
+        int parts = server.name().equals(ServerCommand.KVROCKS.name()) ? KVROCKS_PARTS : 1;
+        return RedisBenchmark.run(server, load, row.command(), requestsIn(window.dividedBy(parts)));
     }
 
     private static long requestsIn(Duration window) {
@@ -149,14 +166,15 @@ public final class PeerBenchmark {
         out.printf(
                 Locale.ROOT,
                 "%ssettings: redis-benchmark, %d connections, pipelines of %d, drawn from %,d, values of %d bytes;"
-                        + " runs per row and server: %d of %,d requests, in turn%n%n",
+                        + " runs per row and server: %d of %,d requests (kvrocks: %,d), in turn%n%n",
                 bullet,
                 CONNECTIONS,
                 PIPELINE,
                 keyCount,
                 options.valueBytes(),
                 options.repeats(),
-                requestsIn(options.window()));
+                requestsIn(options.window()),
+                requestsIn(options.window().dividedBy(KVROCKS_PARTS)));
         out.print(table.print(options.markdown()));
     }
 }

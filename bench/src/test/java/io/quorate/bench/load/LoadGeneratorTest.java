@@ -56,6 +56,24 @@ class LoadGeneratorTest {
     }
 
     @Test
+    void aFillByMsetWritesEveryKeyAndNoOther() throws IOException {
+        try (var server = ConstantRespServer.start((_, _) -> "+OK\r\n")) {
+            LoadResult result = LoadGenerator.fillByMset(server.address(), KeySpace.of(250), 10, 2);
+
+            assertThat(result.operations()).isEqualTo(3);
+            assertThat(server.requests().stream()
+                            .flatMap(List::stream)
+                            .filter(word -> word.startsWith("key:"))
+                            .distinct()
+                            .sorted()
+                            .toList())
+                    .isEqualTo(LongStream.range(0, 250)
+                            .mapToObj("key:%012d"::formatted)
+                            .toList());
+        }
+    }
+
+    @Test
     void aRunCountsAndTimesReplies() throws IOException {
         try (var server = ConstantRespServer.start(ConstantRespServer::likeAStore)) {
             var window = new Window();
