@@ -17,12 +17,12 @@ import java.util.stream.Stream;
 final class Costs {
     /// The rows that matter.
     enum Row {
-        SINGLE_READ("GET 64", 18.5),
-        SINGLE_SYNCED("SET fsync 64", 36.1),
-        SINGLE_BUFFERED("SET buffered 64", 30.2),
-        READ("read 64 plain port", 62.9),
-        SYNCED("write 64", 141.9),
-        BUFFERED("buffered write 64", 101);
+        SINGLE_READ("GET 64", 21),
+        SINGLE_SYNCED("SET fsync 64", 36.8),
+        SINGLE_BUFFERED("SET buffered 64", 30),
+        READ("read 64 plain port", 61.7),
+        SYNCED("write 64", 126),
+        BUFFERED("buffered write 64", 94);
 
         private final String title;
 
