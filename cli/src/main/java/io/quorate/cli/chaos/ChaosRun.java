@@ -85,7 +85,7 @@ public final class ChaosRun {
             do round(cluster, around, workload, true);
             while (elapsed().compareTo(time) < 0);
         }
-        wrong.addAll(workload.violations());
+        wrong.addAll(workload.violations(this::saySlow));
         for (int node = 0; node < NODES; node++) {
             Resources last = measure(cluster, node, table);
             if (node != WATCHED) continue;
@@ -132,7 +132,7 @@ public final class ChaosRun {
 
         Duration silence = workload.takeLongestSilence();
         if (silence.compareTo(longestSilence) > 0) longestSilence = silence;
-        List<String> found = workload.violations();
+        List<String> found = workload.violations(this::saySlow);
         wrong.addAll(found);
         say(String.format(
                 Locale.ROOT,
@@ -191,6 +191,10 @@ public final class ChaosRun {
                         outcomes.uncertain(),
                         outcomes.unanswered(),
                         longestSilence.toMillis() / 1e3);
+    }
+
+    private void saySlow(String stall) {
+        say("slow: " + stall);
     }
 
     private void say(String text) {

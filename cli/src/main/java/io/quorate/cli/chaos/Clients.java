@@ -109,16 +109,12 @@ final class Clients implements AutoCloseable {
 
     /// Checks the histories so far, and begins new ones. Works during a fault.
     ///
+    /// @param slow see [ClusterWorkload#violations(Consumer)]
     /// @return the longest time since the last call in which none of these clients was answered
-    Duration checkHistories() throws InterruptedException {
+    Duration checkHistories(Consumer<String> slow) throws InterruptedException {
         histories.use(Integer.toString(++episodeCount));
-        histories.violations().forEach(wrong);
+        histories.violations(slow).forEach(wrong);
         return histories.takeLongestSilence();
-    }
-
-    /// See [ClusterWorkload#takeStalls].
-    List<String> takeStalls() {
-        return histories.takeStalls();
     }
 
     /// Checks what the other tables have kept, once the cluster is whole again.

@@ -221,8 +221,8 @@ public final class RealSizeRun {
         }
 
         private void checkHistories() throws InterruptedException {
-            silence = Collections.max(List.of(silence, clients.checkHistories()));
-            for (String stall : clients.takeStalls()) say(clock() + "  slow: " + stall);
+            Duration latest = clients.checkHistories(stall -> say(clock() + "  slow: " + stall));
+            silence = Collections.max(List.of(silence, latest));
             checkedNanos = System.nanoTime();
         }
 

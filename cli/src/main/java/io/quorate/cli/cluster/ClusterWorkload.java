@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Clients that read and write keys through any node that answers, and record the replies. No request is sent twice.
@@ -60,7 +61,6 @@ public final class ClusterWorkload implements AutoCloseable {
     private final String ballast;
 
     private final List<String> surprises = new ArrayList<>();
-    private final List<String> stalls = new ArrayList<>();
     /// The codes of all error replies.
     private final Set<String> errors = new TreeSet<>();
 
@@ -165,13 +165,6 @@ public final class ClusterWorkload implements AutoCloseable {
         return Duration.ofNanos(longest);
     }
 
-    /// The replies for which the read-back has waited in vain since the last call. It then asked another node.
-    public synchronized List<String> takeStalls() {
-        List<String> taken = List.copyOf(stalls);
-        stalls.clear();
-        return taken;
-    }
-
     /// Stops the clients after their current requests.
     @Override
     public void close() {
@@ -190,9 +183,16 @@ public final class ClusterWorkload implements AutoCloseable {
     ///
     /// @return the violations; empty if every reply can be explained
     public List<String> violations() throws InterruptedException {
+        return violations(_ -> {});
+    }
+
+    /// Like [#violations()].
+    ///
+    /// @param slow is told each time that the read-back has waited for a node in vain
+    public List<String> violations(Consumer<String> slow) throws InterruptedException {
         List<String> wrong = new ArrayList<>();
         for (Episode episode : takeOver()) {
-            readBack(episode);
+            readBack(episode, slow);
             wrong.addAll(episode.violations());
         }
         synchronized (this) {
@@ -211,7 +211,7 @@ public final class ClusterWorkload implements AutoCloseable {
         return taken;
     }
 
-    private void readBack(Episode episode) throws InterruptedException {
+    private void readBack(Episode episode, Consumer<String> slow) throws InterruptedException {
         long progressNanos = System.nanoTime();
         for (int attempt = 0; ; attempt++) {
             int before = episode.progress();
@@ -220,7 +220,7 @@ public final class ClusterWorkload implements AutoCloseable {
                 episode.readAndDelete(CLIENTS, client);
                 return;
             } catch (IOException elsewhere) {
-                if (elsewhere instanceof SocketTimeoutException) stalled(node, episode);
+                if (elsewhere instanceof SocketTimeoutException) slow.accept(stall(node, episode));
                 if (episode.progress() > before) progressNanos = System.nanoTime();
                 if (System.nanoTime() - progressNanos > TimeUnit.SECONDS.toNanos(SILENCE_SECONDS_MAX)) {
                     throw new IllegalStateException(
@@ -231,9 +231,9 @@ public final class ClusterWorkload implements AutoCloseable {
         }
     }
 
-    private synchronized void stalled(int node, Episode episode) {
-        stalls.add(ClusterProcesses.name(node) + " has not answered " + episode.nextRequest() + " within "
-                + READ_BACK_MILLIS / 1_000 + " s, at " + Instant.now());
+    private static String stall(int node, Episode episode) {
+        return ClusterProcesses.name(node) + " was silent for " + READ_BACK_MILLIS / 1_000 + " s until " + Instant.now()
+                + "; the read-back is at " + episode.nextRequest();
     }
 
     // ---- A client ----

@@ -149,12 +149,12 @@ final class Episode {
         return readCount + deletedCount;
     }
 
-    /// The request at which [#readAndDelete] has failed.
+    /// The request for a key with which [#readAndDelete] goes on.
     String nextRequest() {
         List<String> all = new ArrayList<>(registerKeys());
         all.addAll(counterKeys());
         if (readCount < all.size()) return "GET " + all.get(readCount);
-        return deletedCount < all.size() ? "DEL " + all.get(deletedCount) : "CLIENT CAPA";
+        return deletedCount < all.size() ? "DEL " + all.get(deletedCount) : "its end";
     }
 
     private static List<String> batchOf(List<String> keys, int from) {
