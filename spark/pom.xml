@@ -18,7 +18,24 @@
     <!-- Tests run nodes in their own process, and nodes need Java 25. -->
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <quorate.module.tags>${quorate.spark.tags}</quorate.module.tags>
+    <hadoop.version>3.4.3</hadoop.version>
   </properties>
+
+  <!-- The Hadoop of Spark 4.1 opens no file on Java 25, and the tests of streams need checkpoints. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>org.apache.hadoop</groupId>
+        <artifactId>hadoop-client-api</artifactId>
+        <version>${hadoop.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.hadoop</groupId>
+        <artifactId>hadoop-client-runtime</artifactId>
+        <version>${hadoop.version}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <dependency>
