@@ -15,7 +15,11 @@ final class FolderOption {
     private @Nullable Path given;
 
     /// The folder, which is created if it is missing.
+    ///
+    /// @throws IOException if it is a file, or cannot be created
     Path create() throws IOException {
+        if (given != null && Files.isRegularFile(given))
+            throw new IOException("--folder: " + given + " (must be a folder, not a file)");
         return given == null
                 ? Path.of(System.getProperty("java.io.tmpdir"))
                 : Files.createDirectories(given.toAbsolutePath());
