@@ -27,8 +27,8 @@ public final class PeerBenchmark {
     /// Requests for each second of a window, because `redis-benchmark` has no time limit.
     private static final long REQUESTS_PER_SECOND = 200_000;
 
-    /// Kvrocks gets this fraction of the requests, because it would otherwise take half of the time. Its collections
-    /// thus stay smaller, which is in its favour.
+    /// The requests for Kvrocks are divided by this, or it would take nearly half of the time. So its collections stay
+    /// smaller than those of the other servers.
     private static final int KVROCKS_PARTS = 4;
 
     /// The warm-up of all rows together is as long as that of the other benchmarks.
