@@ -389,6 +389,19 @@ class ForwardedWaitTest {
         assertThat(outcomes()).isZero();
     }
 
+    @Test
+    void anElementIsNotLostWhenTheTimeLeapsBeforeItsClientHasIt() {
+        var client = waitingAt(2, "BLPOP list 0");
+        pushAndCutOff("RPUSH list a b");
+        cluster.node(3).env.jumpWall(Duration.ofMinutes(10));
+        cluster.lead(2, 3).rest(Duration.ofSeconds(2));
+        assertThat(outcomes()).isEqualTo(1);
+        cluster.heal();
+        cluster.isolate(1);
+        cluster.lead(2, 3).rest(Duration.ofSeconds(5));
+        assertThat(client.heard()).containsExactly("[list, a]");
+    }
+
     private int outcomes() {
         int count = 0;
         for (int partition = 1; partition <= ShardCluster.PARTITIONS; partition++) {

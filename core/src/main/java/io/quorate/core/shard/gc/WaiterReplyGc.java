@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Deletes the rows of [WaiterReplies] when no node asks for them any more.
 ///
+/// A row's age counts only while this leader sees the partition's time pass. Otherwise a clock that is set ahead, or a
+/// new leader with a later time, would delete a reply that has not reached its client.
+///
 /// Its scans also find out whether rows of a [KeptRowGc] follow, which saves each reign a read.
 public final class WaiterReplyGc implements SweepPlan {
     /// Far longer than a node takes to find the next leader.
@@ -18,10 +21,18 @@ public final class WaiterReplyGc implements SweepPlan {
     /// The rows are read at most this often.
     private static final long PAUSE_MILLIS = 10_000;
 
+    /// A larger step of the time between two looks is a leap, or the reign of another leader.
+    private static final long STEP_MILLIS_MAX = 10_000;
+
     private static final int ROWS_PER_STEP_MAX = 128;
 
     /// When the next rows may be due. Nothing is known at the start.
     private long dueMillis;
+
+    /// The time at the last look, and since when it has passed without a leap.
+    private long seenMillis;
+
+    private long steadyMillis;
 
     private final KeptRowGc kept;
 
@@ -31,9 +42,15 @@ public final class WaiterReplyGc implements SweepPlan {
 
     @Override
     public @Nullable Scan next(long nowMillis) {
+        see(nowMillis);
         if (nowMillis < dueMillis) return null;
         dueMillis = Long.MAX_VALUE; // later writes lower it again
         return step(WaiterReplies.FROM);
+    }
+
+    private void see(long nowMillis) {
+        if (Math.abs(nowMillis - seenMillis) > STEP_MILLIS_MAX) steadyMillis = nowMillis;
+        seenMillis = nowMillis;
     }
 
     /// The rows' beginnings, which have the time: replies may be large.
@@ -43,13 +60,18 @@ public final class WaiterReplyGc implements SweepPlan {
 
     @Override
     public void carryOut(Page page, Transaction transaction) {
+        see(transaction.nowMillis());
         for (Page.Row row : page.rows()) {
             if (!KeptRows.isKept(row.key()) && isOver(row, transaction.nowMillis())) transaction.deleteRow(row.key());
         }
     }
 
-    private static boolean isOver(Page.Row row, long nowMillis) {
-        return WaiterReplies.millisOf(row.value()) + KEPT_MILLIS <= nowMillis;
+    private boolean isOver(Page.Row row, long nowMillis) {
+        return endOf(row) <= nowMillis;
+    }
+
+    private long endOf(Page.Row row) {
+        return Math.max(WaiterReplies.millisOf(row.value()), steadyMillis) + KEPT_MILLIS;
     }
 
     @Override
@@ -59,7 +81,7 @@ public final class WaiterReplyGc implements SweepPlan {
                 kept.learn(true);
                 return null;
             }
-            if (!isOver(row, nowMillis)) isDue(WaiterReplies.millisOf(row.value()) + KEPT_MILLIS, nowMillis);
+            if (!isOver(row, nowMillis)) isDue(endOf(row), nowMillis);
         }
         if (page.next().isEmpty()) kept.learn(false);
         return page.next().map(WaiterReplyGc::step).orElse(null);
@@ -89,6 +111,13 @@ public final class WaiterReplyGc implements SweepPlan {
     @Override
     public void lookAnew() {
         dueMillis = 0;
+    }
+
+    /// The time of their former partition may be far behind.
+    @Override
+    public void gainedRows() {
+        steadyMillis = seenMillis;
+        dueMillis = Math.min(dueMillis, seenMillis + KEPT_MILLIS);
     }
 
     @Override
