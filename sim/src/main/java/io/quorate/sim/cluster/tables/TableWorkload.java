@@ -88,11 +88,12 @@ public final class TableWorkload implements ClusterWorkload {
                                 .allMatch(verdict -> verdict.sight() == Sight.HEARD));
     }
 
-    /// True if unneeded partitions are gone, and nodes have dropped their replicas of them.
+    /// True if partitions are gone that neither a table nor its feed needs, and nodes have dropped their replicas.
     private boolean hasOnlyWhatIsNeeded() {
         Metadata newest = view.newest();
         return newest.placements().byId().values().stream()
-                        .allMatch(placement -> newest.tables().use(placement.of()))
+                        .allMatch(placement -> newest.tables().use(placement.of())
+                                || newest.tables().feeds().keep(placement.id()))
                 && run.fleet().nodes().stream()
                         .flatMap(node -> node.process().stream())
                         .allMatch(process -> process.hasDroppedWhatEnded(newest.placements()));
