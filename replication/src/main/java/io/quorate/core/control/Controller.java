@@ -425,19 +425,19 @@ public final class Controller {
 
         /// Adds partitions for each class that a table needs, and drops those of classes that no table has
         /// needed for long. Needless partitions without a majority go at once: `DBSIZE` would wait for them.
+        /// Those with the events of a feed stay, since their majority may return.
         private void placements() {
             for (PlacementClass needed : metadata.tables().placementsDue()) {
                 if (metadata.placements().of(needed).isEmpty()) add(needed);
             }
             for (Placement placement : metadata.placements().byId().values()) {
+                if (metadata.tables().feeds().keep(placement.id())) continue;
                 long unusedNanos = disuse.nanos(placement.id(), nowNanos);
                 boolean isStuck = unusedNanos > 0
                         && !placement.partitions().stream().allMatch(its -> choice.hasLivingMajority(its.current()));
                 // The ranges of a table are never used again.
                 long keptNanos = placement.of().isRanged() ? config.takeOverNanos() : config.steadyAfterNanos();
-                boolean isDue =
-                        unusedNanos >= keptNanos && !metadata.tables().feeds().keep(placement.id());
-                if (isStuck || isDue) changes.add(new Change.PlacementDropped(placement.id()));
+                if (isStuck || unusedNanos >= keptNanos) changes.add(new Change.PlacementDropped(placement.id()));
             }
         }
 

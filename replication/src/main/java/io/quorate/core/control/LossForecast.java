@@ -64,6 +64,9 @@ public final class LossForecast {
                 if (parts.isEmpty()) continue;
                 lines.put(table.name(), "table " + table.name() + ": " + String.join(", and ", parts));
             }
+            if (partitions.stream().noneMatch(outage::has)) continue;
+            for (String table : outage.feedsIn(partitions.getFirst()))
+                lines.put(table + " feed", "table " + table + ": its change feed loses its events, and begins anew");
         }
         return List.copyOf(lines.values());
     }

@@ -5,6 +5,7 @@ import io.quorate.core.table.Table;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -119,11 +120,12 @@ public record Outage(Metadata metadata, Predicate<NodeId> isAlive) {
                 + " or drop a table with TABLE DROP name FORCE";
     }
 
-    /// The partitions that tables use.
+    /// The partitions that tables or their feeds use.
     List<PartitionId> partitions() {
         List<PartitionId> all = new ArrayList<>();
         for (Placement placement : metadata.placements().byId().values()) {
-            if (!metadata.tables().use(placement.of())) continue;
+            if (!metadata.tables().use(placement.of())
+                    && !metadata.tables().feeds().keep(placement.id())) continue;
             for (int number = 0; number < placement.partitions().size(); number++) {
                 all.add(new PartitionId(placement.id(), number));
             }
@@ -166,12 +168,22 @@ public record Outage(Metadata metadata, Predicate<NodeId> isAlive) {
                 .toList();
     }
 
+    /// The tables that have left a partition, where their feeds still have events.
+    List<String> feedsIn(PartitionId partition) {
+        return metadata.tables().feeds().byTable().entrySet().stream()
+                .filter(each -> each.getValue().former().containsKey(partition.placement()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     /// The tables of some partitions, such as `table t` or `tables a, b`.
     String tables(Collection<PartitionId> partitions) {
         SortedSet<Integer> placements = new TreeSet<>();
         SortedSet<String> names = new TreeSet<>();
         for (PartitionId partition : partitions) {
-            if (placements.add(partition.placement())) tablesOf(partition).forEach(table -> names.add(table.name()));
+            if (!placements.add(partition.placement())) continue;
+            tablesOf(partition).forEach(table -> names.add(table.name()));
+            names.addAll(feedsIn(partition));
         }
         if (names.isEmpty()) return "a table that moves";
         String more = names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : "";
