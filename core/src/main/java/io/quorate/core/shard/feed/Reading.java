@@ -416,13 +416,21 @@ final class Reading {
                 .filter(each -> each.asked != null && each.why.equals(SILENT))
                 .findFirst()
                 .orElseGet(this::slowest);
-        long behindMillis = HybridTime.millis(target) - HybridTime.millis(source.reached.stamp());
         String nodes = String.join(", ", shard.partitions().replicaNames(source.partition));
         return begin + "partition " + PartitionId.of(source.partition).number()
                 + (nodes.isEmpty() ? "" : " (on " + nodes + ")") + ": "
-                + (source.why.isEmpty()
-                        ? "its time is " + behindMillis + " ms behind the newest change (see CLOCKS)"
-                        : source.why)
+                + (source.why.isEmpty() ? whyBehind(source) : source.why)
                 + "; the cursor stays valid";
+    }
+
+    /// Either the partition's clock is behind, or the time of another partition is ahead of all clocks.
+    private String whyBehind(Source source) {
+        long behindMillis = HybridTime.millis(target) - HybridTime.millis(source.reached.stamp());
+        long aheadSeconds = (HybridTime.millis(target) - shard.env().wallMillis()) / 1_000;
+        return "its time is " + behindMillis + " ms behind the newest change"
+                + (aheadSeconds > 0
+                        ? ", which lies " + aheadSeconds + " s in the future (see CLOCKS; if they are right, send NODE"
+                                + " REWIND to a node that has the alarm time.ahead)"
+                        : " (see CLOCKS)");
     }
 }

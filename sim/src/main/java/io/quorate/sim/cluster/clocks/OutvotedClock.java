@@ -1,9 +1,7 @@
 package io.quorate.sim.cluster.clocks;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.Rearrangement;
 import io.quorate.core.shard.PartitionTimes;
-import io.quorate.core.time.HybridTime;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.cluster.node.Callers;
@@ -136,12 +134,7 @@ final class OutvotedClock {
     }
 
     private void rewind() {
-        NodeProcess asked = chance.oneOf(nodes()).process().orElseThrow();
-        var wish = new Rearrangement.Rewind(HybridTime.eraMillis(asked.shards().stream()
-                .mapToLong(its -> its.shard().times().rewound())
-                .max()
-                .orElseThrow()));
-        asked.life().after(0, () -> asked.node().members().ask(wish, _ -> run.count(REWOUND)));
+        chance.oneOf(nodes()).process().orElseThrow().rewind(() -> run.count(REWOUND));
         if (!run.await(() -> nodes().stream().allMatch(node -> leadMillis(node) == 0), PATIENCE_NANOS)) {
             run.violate("a partition is still ahead after a rewind");
         }

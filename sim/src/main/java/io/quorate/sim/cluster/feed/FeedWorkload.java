@@ -25,12 +25,16 @@ import org.jspecify.annotations.Nullable;
 public final class FeedWorkload implements ClusterWorkload {
     public static final String TABLE = "fed";
     static final String SCANNED = "a mirror begins with a scan";
+    private static final String REWOUND = "the time of a feed is rewound";
     static final String EVENT = "a feed has an event: ";
 
     /// The database that is flushed.
     private static final int DATABASE = 2;
 
     private static final long THINK_NANOS_MAX = 100_000_000;
+
+    /// A partition's time may be ahead by less: the check can wait that long.
+    private static final long LEAD_MILLIS_MAX = 60_000;
 
     /// A request of a scan or a comparison has no reply yet.
     private static final class Unanswered extends Exception {
@@ -190,10 +194,27 @@ public final class FeedWorkload implements ClusterWorkload {
         return all;
     }
 
+    /// Once most clocks were ahead, the partitions' times stand still, and so does the feed. An operator rewinds them.
+    private void rewindIfAhead() {
+        long trueMillis = run.fleet().nodes().getFirst().clocks().trueMillis();
+        run.fleet()
+                .processes()
+                .filter(process -> isAhead(process, trueMillis))
+                .findFirst()
+                .ifPresent(process -> process.rewind(() -> run.count(REWOUND)));
+    }
+
+    private static boolean isAhead(NodeProcess process, long trueMillis) {
+        return process.shards().stream()
+                .map(its -> its.shard().times().lead(trueMillis, LEAD_MILLIS_MAX))
+                .anyMatch(lead -> lead.count() > 0);
+    }
+
     @Override
     public void check() {
         pipelines.awaitIdle();
         if (!hasBegun || !isOn()) return;
+        rewindIfAhead();
         FeedCheck.Table<RuntimeException> table =
                 (database, request) -> plain(pipelines.insistIn((int) database, request));
         for (FeedCheck check : checks) {

@@ -12,6 +12,7 @@ import io.quorate.core.control.Change;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Placements;
+import io.quorate.core.control.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -43,6 +44,7 @@ import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.store.WriteSet;
+import io.quorate.core.time.HybridTime;
 import io.quorate.core.users.ClusterUsers;
 import io.quorate.sim.cluster.control.AssignedLeaders;
 import io.quorate.sim.cluster.control.AssignedProcess;
@@ -302,6 +304,17 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
     public boolean admitsClients() {
         return settings.control() instanceof Control.Simulated
                 || node().metadata().index() > 0;
+    }
+
+    /// Does what `NODE REWIND` does at this node.
+    ///
+    /// @param then runs after any answer
+    public void rewind(Runnable then) {
+        var wish = new Rearrangement.Rewind(HybridTime.eraMillis(shards().stream()
+                .mapToLong(its -> its.shard().times().rewound())
+                .max()
+                .orElseThrow()));
+        life().after(0, () -> node().members().ask(wish, _ -> then.run()));
     }
 
     /// True while a replica receives a snapshot.

@@ -3,7 +3,10 @@ package io.quorate.sim.cluster.all;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.core.commitlog.DamagedLogException;
 import io.quorate.core.control.LayoutPolicy;
+import io.quorate.core.control.LossForecast;
+import io.quorate.core.control.Rearrangement;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.time.HybridTime;
@@ -17,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -177,12 +181,83 @@ class FeedStoryTest {
         assertThat(fields(story, cursor, "value")).containsExactly("1", "2", "3");
     }
 
+    private static void useOneReplica(Story story) {
+        story.ask("TABLE ALTER default n=1");
+        story.await(() -> story.replicaSets("default").getFirst().nodes().size() == 1);
+        story.awaitFinished();
+    }
+
+    /// Leaves events in partitions with one replica that the table no longer uses, and kills the node of one of them.
+    ///
+    /// @return the cursor before these events
+    private static String loseFormerPartition(Story story) {
+        useOneReplica(story);
+        String cursor = now(story);
+        story.ask(setAll("old"));
+        story.ask("TABLE CREATE other n=3");
+        story.ask("TABLE ALTER default n=3");
+        story.await(() -> story.replicaSets("default").getFirst().nodes().size() == 3);
+        story.awaitFinished();
+        assertThat(story.now().placements().byId()).hasSize(2);
+        story.node(3).kill();
+        story.pass(30);
+        return cursor;
+    }
+
+    @Test
+    void eventsInAFormerPartitionOutliveItsOutage() throws DamagedLogException {
+        Story story = story(Rules.ALL, "changes=1h");
+        String cursor = loseFormerPartition(story);
+        assertThat(story.alarms()).anySatisfy(alarm -> assertThat(alarm).contains("table default", "Start n3"));
+        story.node(3).start();
+        story.pass(10);
+        assertThat(client(story, 1).ask("CHANGES default " + cursor)).doesNotContain("CURSORLOST");
+        assertThat(fields(story, cursor, "key")).containsExactlyInAnyOrderElementsOf(KEYS);
+    }
+
+    @Test
+    void aFeedBeginsAnewWhenAFormerPartitionIsGivenUp() {
+        Story story = story(Rules.ALL, "changes=1h");
+        String cursor = loseFormerPartition(story);
+        assertThat(LossForecast.of(story.now(), node -> node.value() != 3))
+                .containsExactly("table default: its change feed loses its events, and begins anew");
+        story.request(new Rearrangement.GiveUp("n3", Optional.empty()));
+        story.pass(30);
+        assertThat(client(story, 1).ask("CHANGES default " + cursor)).contains("CURSORLOST");
+        String anew = now(story);
+        story.ask("SET a new");
+        assertThat(fields(story, anew, "value")).containsExactly("new");
+        assertThat(client(story, 1).ask("DBSIZE")).isEqualTo(":" + KEYS.size());
+    }
+
     @Test
     void nowLiesBehindAWriteOfAClockThatIsAhead() {
         Story story = story(Rules.ALL, "changes=1h");
         story.node(1).machine().clocks().jump(450 * MILLI);
         for (String key : KEYS) story.ask("SET " + key + " v");
         assertThat(fields(story, now(story), "key")).isEmpty();
+    }
+
+    @Test
+    void aFeedWhoseTimeIsAheadNamesTheRewindAndGoesOnAfterIt() throws DamagedLogException {
+        Story story = story(Rules.ALL, "changes=1h");
+        useOneReplica(story);
+        String cursor = now(story);
+        story.node(3).kill();
+        jumpAll(story, 600);
+        for (String key : KEYS) story.tryAt(story.node(1), "SET " + key + " early");
+        jumpAll(story, -600);
+        story.node(3).start();
+        story.awaitServing();
+        StoryClient reader = client(story, 1);
+        reader.send("CHANGES default " + cursor + " MATCH none");
+        story.pass(6);
+        assertThat(reader.replies).singleElement().asString().contains("s in the future", "NODE REWIND");
+
+        story.node(1).running().rewind(() -> {});
+        story.pass(2);
+        story.ask("SET a last");
+        assertThat(fields(story, cursor, "value")).contains("early").endsWith("last");
     }
 
     /// The cursor with a stamp in the far future, and the checksum that fits.
