@@ -148,12 +148,13 @@ final class Outgoing {
     }
 
     private void wrote(WriteSet record) {
+        if (isOver) return;
         if (deletesAll(record, lead.rules)) {
             // Not inside the append of a request.
             isOver = true;
             lead.env().schedule(0, () -> close(Outcome.FAILED));
+            return;
         }
-        if (isOver) return;
         aheadWeight = Math.min(aheadWeight + copy.wrote(record), (long) BACKLOG_PIECES * usualPieceBytes);
         setBrake();
     }

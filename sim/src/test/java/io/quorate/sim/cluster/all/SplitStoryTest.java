@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.control.Change;
 import io.quorate.core.control.ControllerConfig;
+import io.quorate.core.control.LayoutPolicy;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.node.transport.ControlMessage;
+import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.request.Connection;
@@ -141,6 +143,25 @@ class SplitStoryTest {
         split.story.pass(2);
         split.decide(move);
         assertThat(client.ask("MULTI", "GET t:z", "EXEC")).isEqualTo("nil");
+    }
+
+    @Test
+    void flushesInOneTurnEndAMoveOnce() {
+        Story story = Story.of(Rules.ALL, LayoutPolicy.USUAL, 1);
+        story.ask("MSET a 1 k 1 z 1");
+        NodeProcess source = story.node(story.leader(0).node()).running();
+        Runnable release = story.run.fleet().network().hold(it -> it.kind() == MessageKind.MOVES.code());
+        new NodeCall(story.run, source, _ -> {}).send("TABLE SPLIT default k");
+        story.await(() -> story.partitions("default").size() > 1);
+        story.passNanos(Story.SECOND / 2);
+        var client = new StoryClient(story, source, source.shards().getFirst());
+        var other = new StoryClient(story, source, source.shards().getFirst());
+        assertThat(client.ask("TABLE MOVES")).contains("split-by-hand", "works");
+        other.send("FLUSHDB");
+        assertThat(client.ask("FLUSHDB")).isEqualTo("+OK");
+        release.run();
+        story.pass(5);
+        assertThat(client.ask("DBSIZE")).isEqualTo(":0");
     }
 
     /// A range with keys, led by `source`, and an empty partition, led by `target`, which is the controller.
