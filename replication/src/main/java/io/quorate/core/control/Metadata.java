@@ -228,10 +228,13 @@ public record Metadata(
                 .orElseGet(() -> Placement.bornCount(table.placement(), placements.initial(partitioning)));
     }
 
-    /// The placements as a table needs them that is about to get other partitions. A range table begins afresh,
-    /// unless it has left events in its former ranges.
+    /// The placements as a table needs them that is about to get other partitions.
+    ///
+    /// A range table begins with one range for each bucket, because its keys arrive by slots. It keeps its former
+    /// partitions if it has left events there.
     private Placements roomFor(Table table) {
-        if (!table.placement().isRanged() || FeedChanges.keeps(this, table.placement())) return placements;
+        if (!table.placement().isRanged()) return placements;
+        if (FeedChanges.keeps(this, table.placement())) return placements.undivided(table.placement());
         unless(
                 placements.hasRoomFor(table.placement()),
                 "this cluster has had as many range tables as it can: restore a backup into a new one");

@@ -172,6 +172,12 @@ public record Placements(int lastId, SortedMap<Integer, Placement> byId, int ran
                 .orElse(this);
     }
 
+    /// Joins the ranges of each bucket, which must have no keys.
+    Placements undivided(PlacementClass wanted) {
+        Placement placement = of(wanted).orElseThrow();
+        return with(placement.with(placement.spans().undivided()));
+    }
+
     /// Moves the partitions of one class to another class with the same division. The previous partitions of that
     /// class are dropped, because no table needs them.
     Placements reclassified(PlacementClass former, PlacementClass wanted) {

@@ -208,6 +208,16 @@ public final class Spans {
         return new Spans(bornCount, changed, spreading, gathered, common);
     }
 
+    /// Gives each bucket to its first range. The versions stay: no key moves, and a leader may have yet to settle its
+    /// last move.
+    Spans undivided() {
+        List<Share> changed = shares.stream()
+                .map(share -> share.owning(
+                        share.span().filter(span -> span.from().isEmpty()).map(span -> span.between("", "")), 0))
+                .toList();
+        return new Spans(bornCount, changed, spreading, gathered, common);
+    }
+
     Spans with(Spreading stage) {
         return new Spans(bornCount, shares, stage, gathered, common);
     }

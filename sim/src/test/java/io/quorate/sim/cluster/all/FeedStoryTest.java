@@ -28,6 +28,7 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Stories of the feed of the table `default`, on three nodes with four partitions.
 class FeedStoryTest {
@@ -228,6 +229,31 @@ class FeedStoryTest {
         story.ask("SET a new");
         assertThat(fields(story, anew, "value")).containsExactly("new");
         assertThat(client(story, 1).ask("DBSIZE")).isEqualTo(":" + KEYS.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"partition=hash", "buckets=2"})
+    void aTableThatReturnsToItsFormerRangesKeepsKeysAndEvents(String away) {
+        Story story = Story.of(Rules.ALL, LayoutPolicy.SPREAD, 2);
+        story.ask("TABLE CREATE t partition=range changes=1h");
+        story.ask("MSET t:a 1 t:m 2 t:z 3");
+        story.ask("TABLE SPLIT t t:m");
+        story.ask("TABLE SPLIT t t:z");
+        story.ask("SET t:z 4");
+        for (String options : List.of(away, "partition=range buckets=1")) {
+            story.ask("TABLE ALTER t " + options);
+            story.await(
+                    () -> story.now().tables().find("t").orElseThrow().open().isEmpty());
+        }
+        story.pass(2);
+        StoryClient client = client(story, 1);
+        assertThat(client.ask("MGET t:a t:m t:z")).isEqualTo("[1, 2, 4]");
+        assertThat(client.ask("DBSIZE")).isEqualTo(":3");
+        story.ask("TABLE SPLIT t t:m");
+        story.ask("SET t:z 5");
+        assertThat(client.ask("CHANGES t OLDEST"))
+                .containsSubsequence("value, 2", "value, 4", "value, 5")
+                .contains("value, 1", "value, 3");
     }
 
     @Test
