@@ -194,19 +194,18 @@ public final class FeedWorkload implements ClusterWorkload {
         return all;
     }
 
-    /// Once most clocks were ahead, the partitions' times stand still, and so does the feed. An operator rewinds them.
+    /// After most clocks have gone back, a feed stands still until an operator rewinds the time.
     private void rewindIfAhead() {
-        long trueMillis = run.fleet().nodes().getFirst().clocks().trueMillis();
-        run.fleet()
-                .processes()
-                .filter(process -> isAhead(process, trueMillis))
+        run.fleet().nodes().stream()
+                .flatMap(node ->
+                        node.process().filter(its -> isAhead(its, node.clocks().wallMicros() / 1_000)).stream())
                 .findFirst()
                 .ifPresent(process -> process.rewind(() -> run.count(REWOUND)));
     }
 
-    private static boolean isAhead(NodeProcess process, long trueMillis) {
+    private static boolean isAhead(NodeProcess process, long clockMillis) {
         return process.shards().stream()
-                .map(its -> its.shard().times().lead(trueMillis, LEAD_MILLIS_MAX))
+                .map(its -> its.shard().times().lead(clockMillis, LEAD_MILLIS_MAX))
                 .anyMatch(lead -> lead.count() > 0);
     }
 
