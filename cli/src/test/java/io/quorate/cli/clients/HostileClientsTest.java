@@ -144,6 +144,10 @@ class HostileClientsTest {
     @Tag("faults")
     void thousandsOfClientsAreServedAndForgotten() throws Exception {
         String key = forwarded("many:");
+        // Whether a crowd is refused depends on the machine's speed.
+        try (var client = client()) {
+            assertThat(client.ask("CONFIG", "SET", "limits.overload-wait", "0")).isEqualTo("OK");
+        }
         int count = 3_000;
         List<RespClient> clients = new ArrayList<>();
         try {
