@@ -425,7 +425,7 @@ public final class Controller {
 
         /// Adds partitions for each class that a table needs, and drops those of classes that no table has
         /// needed for long. Needless partitions without a majority go at once: `DBSIZE` would wait for them.
-        /// Those with the events of a feed stay, since their majority may return.
+        /// Partitions with the events of a feed stay, since their majority may return.
         private void placements() {
             for (PlacementClass needed : metadata.tables().placementsDue()) {
                 if (metadata.placements().of(needed).isEmpty()) add(needed);
@@ -435,7 +435,7 @@ public final class Controller {
                 long unusedNanos = disuse.nanos(placement.id(), nowNanos);
                 boolean isStuck = unusedNanos > 0
                         && !placement.partitions().stream().allMatch(its -> choice.hasLivingMajority(its.current()));
-                // The ranges of a table are never used again.
+                // Ranges without events are never used again.
                 long keptNanos = placement.of().isRanged() ? config.takeOverNanos() : config.steadyAfterNanos();
                 if (isStuck || unusedNanos >= keptNanos) changes.add(new Change.PlacementDropped(placement.id()));
             }

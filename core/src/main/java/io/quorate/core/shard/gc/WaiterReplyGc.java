@@ -113,7 +113,7 @@ public final class WaiterReplyGc implements SweepPlan {
         dueMillis = 0;
     }
 
-    /// The time of their former partition may be far behind.
+    /// Replies that a move has brought get a full minute: the time of their former partition may be far behind.
     @Override
     public void gainedRows() {
         steadyMillis = seenMillis;
