@@ -78,7 +78,7 @@ final class World {
             storm();
             calm();
         } catch (RuntimeException | DamagedLogException e) {
-            run.violate(e.toString());
+            run.threw(e);
         }
         if (run.isClean()) workload.violation().ifPresent(run::violate);
         return new SeedResult(

@@ -1,14 +1,18 @@
 package io.quorate.sim.run;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /// A run's time and trace, and the violations that were found in it.
 ///
 /// Time stops at the first violation: later events prove nothing.
 public final class Run {
+    private static final int FRAMES_MAX = 12;
+
     private final VirtualTime time = new VirtualTime();
     private final Trace trace = new Trace(time);
     private final List<String> violations = new ArrayList<>();
@@ -32,6 +36,14 @@ public final class Run {
 
     public void violate(String violation) {
         violations.add(violation);
+    }
+
+    /// Reports an exception that has ended the run, with the calls that have led to it.
+    public void threw(Exception e) {
+        violate(Arrays.stream(e.getStackTrace())
+                .limit(FRAMES_MAX)
+                .map(frame -> "\n    at " + frame)
+                .collect(Collectors.joining("", e.toString(), "")));
     }
 
     public boolean isClean() {

@@ -153,7 +153,7 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
             storm(stormNanosMin, operationsMin);
             if (isClean()) calm();
         } catch (RuntimeException e) {
-            violate(e.toString());
+            run.threw(e);
         }
         if (isClean()) scenario.verdict().ifPresent(this::violate);
         return new SeedResult(
