@@ -98,26 +98,24 @@ public final class WaiterReplyGc implements SweepPlan {
 
     @Override
     public void wrote(WriteSet writeSet) {
-        if (dueMillis < Long.MAX_VALUE) return;
+        long nowMillis = HybridTime.millis(writeSet.time());
         for (WriteSet.Change change : writeSet.changes()) {
-            boolean isOutcome = change instanceof WriteSet.Change.Put put
-                    && put.key().space() == RowKey.STATE_SPACE
-                    && put.key().compareTo(WaiterReplies.FROM) >= 0
-                    && put.key().compareTo(KeptRows.FROM) < 0;
-            if (isOutcome) dueMillis = HybridTime.millis(writeSet.time()) + KEPT_MILLIS;
+            if (!(change instanceof WriteSet.Change.Put put) || !isReply(put.key())) continue;
+            if (dueMillis == Long.MAX_VALUE) dueMillis = nowMillis + KEPT_MILLIS;
+            // A move has brought it, from a partition whose time may be far behind.
+            if (nowMillis - WaiterReplies.millisOf(put.value()) > STEP_MILLIS_MAX) steadyMillis = nowMillis;
         }
+    }
+
+    private static boolean isReply(RowKey row) {
+        return row.space() == RowKey.STATE_SPACE
+                && row.compareTo(WaiterReplies.FROM) >= 0
+                && row.compareTo(KeptRows.FROM) < 0;
     }
 
     @Override
     public void lookAnew() {
         dueMillis = 0;
-    }
-
-    /// Replies that a move has brought get a full minute: the time of their former partition may be far behind.
-    @Override
-    public void gainedRows() {
-        steadyMillis = seenMillis;
-        dueMillis = Math.min(dueMillis, seenMillis + KEPT_MILLIS);
     }
 
     @Override
