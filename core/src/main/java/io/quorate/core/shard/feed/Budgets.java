@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Keeps the feeds within `changes-bytes`, and lets go of the placements that their tables have left.
 ///
-/// Each second the leaders tell their sizes to the leader of a feed's first partition. That one finds the stamp up to
+/// Each second the leaders tell their sizes to the leader of a feed's [Site#keeper]. That one finds the stamp up to
 /// which all have to delete: a reader needs every partition, so events behind a gap in one would be useless in others.
 final class Budgets {
     private static final long ROUND_NANOS = 1_000_000_000;
@@ -21,7 +21,7 @@ final class Budgets {
     private final FeedNetwork network;
     private final LedFeeds led;
 
-    /// The last reports for the feeds whose first partitions this shard leads: by feed, and by partition.
+    /// The last reports for the feeds whose keepers this shard leads: by feed, and by partition.
     private final SortedMap<Integer, SortedMap<Integer, Sizes>> reported = new TreeMap<>();
 
     private long roundNanos;
@@ -40,9 +40,9 @@ final class Budgets {
         reported.keySet().removeIf(feed -> map.find(feed) == null);
         for (Site site : map.sites()) {
             if (site.partitions().isEmpty()) continue;
-            int first = site.partitions().getFirst();
-            if (site.partitions().size() > 1) report(site, network.leaderOf(first));
-            if (led.ledger(site.number(), first) == null) {
+            int keeper = site.keeper();
+            if (site.partitions().size() > 1) report(site, network.leaderOf(keeper));
+            if (led.ledger(site.number(), keeper) == null) {
                 reported.remove(site.number());
                 continue;
             }

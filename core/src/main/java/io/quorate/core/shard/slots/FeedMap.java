@@ -53,6 +53,15 @@ public final class FeedMap {
             return entry.partitions();
         }
 
+        /// The partition whose leader looks after the whole feed: the first with keys of the table. So an outage of
+        /// partitions that the table has left does not keep them from being released.
+        public int keeper() {
+            for (int partition : partitions()) {
+                if (!entry.scopes().apply(partition).isEmpty()) return partition;
+            }
+            return partitions().getFirst();
+        }
+
         public boolean has(int partition) {
             return Collections.binarySearch(partitions(), partition) >= 0;
         }

@@ -77,7 +77,7 @@ public final class TableMap implements SlotMap {
     private FeedMap feeds = FeedMap.NONE;
     /// Placements of the tables without leaders, by table.
     private SortedMap<String, Integer> leaderless = new TreeMap<>();
-    /// All partitions, ordered by their slots.
+    /// All partitions that may have keys, ordered by their slots.
     private List<Layout.Area> areas = List.of();
 
     private long version;
@@ -541,6 +541,7 @@ public final class TableMap implements SlotMap {
     private List<Layout.Area> areas(Partitioning partitioning) {
         List<Layout.Area> all = new ArrayList<>();
         for (Placement placement : placements.values()) {
+            if (hasOnlyEvents(placement)) continue;
             for (Spans.Owner owner : placement.spans().ownersWithCommon()) {
                 all.add(new Layout.Area(
                         new PartitionId(placement.id(), owner.number()).code(),
@@ -558,6 +559,11 @@ public final class TableMap implements SlotMap {
         }
         all.sort(Comparator.comparingInt(Layout.Area::firstSlot));
         return all;
+    }
+
+    /// True for a placement that only a change feed keeps. Backups and commands over all keys must not wait for it.
+    private boolean hasOnlyEvents(Placement placement) {
+        return known.tables().feeds().keep(placement.id()) && !known.tables().use(placement.of());
     }
 
     private static Set<Integer> placementsOf(Metadata metadata) {

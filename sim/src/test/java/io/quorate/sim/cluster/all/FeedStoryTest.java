@@ -3,12 +3,16 @@ package io.quorate.sim.cluster.all;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.core.backup.Gaps;
 import io.quorate.core.commitlog.DamagedLogException;
 import io.quorate.core.control.LayoutPolicy;
 import io.quorate.core.control.LossForecast;
+import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Rearrangement;
+import io.quorate.core.identity.NodeId;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.store.OrderedStore;
 import io.quorate.core.time.HybridTime;
 import io.quorate.core.txn.TxnMessage;
 import io.quorate.sim.cluster.feed.FeedSimulation;
@@ -17,6 +21,7 @@ import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.story.Story;
 import io.quorate.sim.workload.Replies;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -188,10 +193,10 @@ class FeedStoryTest {
         story.awaitFinished();
     }
 
-    /// Leaves events in partitions with one replica that the table no longer uses, and kills the node of one of them.
+    /// Leaves events in partitions with one replica that the table no longer uses.
     ///
     /// @return the cursor before these events
-    private static String loseFormerPartition(Story story) {
+    private static String leaveEvents(Story story) {
         useOneReplica(story);
         String cursor = now(story);
         story.ask(setAll("old"));
@@ -200,6 +205,12 @@ class FeedStoryTest {
         story.await(() -> story.replicaSets("default").getFirst().nodes().size() == 3);
         story.awaitFinished();
         assertThat(story.now().placements().byId()).hasSize(2);
+        return cursor;
+    }
+
+    /// As [#leaveEvents], and kills the node of one of these partitions.
+    private static String loseFormerPartition(Story story) {
+        String cursor = leaveEvents(story);
         story.node(3).kill();
         story.pass(30);
         return cursor;
@@ -214,6 +225,48 @@ class FeedStoryTest {
         story.pass(10);
         assertThat(client(story, 1).ask("CHANGES default " + cursor)).doesNotContain("CURSORLOST");
         assertThat(fields(story, cursor, "key")).containsExactlyInAnyOrderElementsOf(KEYS);
+    }
+
+    @Test
+    void backupsAndCommandsOverAllKeysDoNotWaitForAFormerPartition() {
+        Story story = story(Rules.ALL, "changes=1h");
+        loseFormerPartition(story);
+        List<OrderedStore.Outcome> outcomes = new ArrayList<>();
+        story.node(1)
+                .running()
+                .runtime()
+                .backup()
+                .make(
+                        (_, then) -> story.run.after(0, () -> then.accept(new OrderedStore.Outcome.Done())),
+                        new Gaps(false),
+                        outcomes::add);
+        story.await(() -> !outcomes.isEmpty());
+        assertThat(outcomes).containsExactly(new OrderedStore.Outcome.Done());
+        StoryClient client = client(story, 1);
+        assertThat(client.ask("DBSIZE")).isEqualTo(":" + KEYS.size());
+        assertThat(client.ask("MULTI", "DBSIZE", "EXEC")).isEqualTo("[:" + KEYS.size() + "]");
+        assertThat(client.ask("KEYS a")).isEqualTo("[a]");
+        assertThat(client.ask("FLUSHALL", "DBSIZE")).isEqualTo(":0");
+    }
+
+    @Test
+    void aFeedGoesOnOnceTheEventsInItsLostFormerPartitionAreOld() {
+        Story story = story(Rules.ALL, "changes=2m");
+        leaveEvents(story);
+        int former = story.now().placements().byId().firstKey();
+        NodeId lost = story.now()
+                .placements()
+                .find(new PartitionId(former, 0))
+                .orElseThrow()
+                .current()
+                .nodes()
+                .getFirst();
+        story.node(lost).kill();
+        story.pass(150);
+        assertThat(story.now().placements().byId()).doesNotContainKey(former);
+        String cursor = now(story);
+        story.ask("SET a new");
+        assertThat(fields(story, cursor, "value")).containsExactly("new");
     }
 
     @Test
@@ -254,6 +307,35 @@ class FeedStoryTest {
         assertThat(client.ask("CHANGES t OLDEST"))
                 .containsSubsequence("value, 2", "value, 4", "value, 5")
                 .contains("value, 1", "value, 3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void writesGoOnWhileATableReturnsToItsFormerRanges(boolean isNodeAway) {
+        Story story = Story.of(Rules.ALL, LayoutPolicy.SPREAD, 4);
+        story.ask("TABLE CREATE t partition=range changes=1h");
+        story.ask("MSET t:a 0 t:m 0 t:z 0");
+        story.ask("TABLE SPLIT t t:m");
+        story.ask("TABLE SPLIT t t:z");
+        story.ask("TABLE ALTER t partition=hash");
+        story.await(() -> story.now().tables().find("t").orElseThrow().open().isEmpty());
+        if (isNodeAway) story.node(3).kill();
+
+        StoryClient operator = client(story, 2);
+        operator.send("TABLE ALTER t partition=range");
+        int count = 0;
+        while (operator.replies.isEmpty()
+                || !story.now().tables().find("t").orElseThrow().open().isEmpty()) {
+            assertThat(++count).as("the move ends").isLessThan(5_000);
+            for (String key : List.of("t:a", "t:m", "t:z")) story.ask("ONCE " + key + count + " INCR " + key);
+        }
+        assertThat(operator.replies).containsExactly("+OK");
+        assertThat(count).as("rounds of writes during the move").isGreaterThan(1);
+        StoryClient client = client(story, 1);
+        assertThat(client.ask("MGET t:a t:m t:z"))
+                .isEqualTo(List.of(count, count, count).toString());
+        assertThat(client.ask("DBSIZE")).isEqualTo(":3");
+        assertThat(client.ask("CHANGES t OLDEST COUNT 65536").split("put", -1)).hasSize(3 * (count + 1) + 1);
     }
 
     @Test
