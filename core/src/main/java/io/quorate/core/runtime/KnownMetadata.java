@@ -108,7 +108,7 @@ record KnownMetadata(NodeId self, Node node, SlotMap map, Transactions transacti
 
     @Override
     public Optional<String> outage() {
-        return new Outage(node.metadata(), node::isAlive).explanation();
+        return new Outage(node.metadata(), node::isAlive).explanationOfKeys();
     }
 
     @Override

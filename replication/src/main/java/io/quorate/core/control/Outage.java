@@ -82,6 +82,16 @@ public record Outage(Metadata metadata, Predicate<NodeId> isAlive) {
         return explanation(this::has);
     }
 
+    /// As [#explanation()], without the partitions that only have events of a feed.
+    public Optional<String> explanationOfKeys() {
+        return explanation(partition -> has(partition) && hasKeys(partition));
+    }
+
+    private boolean hasKeys(PartitionId partition) {
+        Placement placement = metadata.placements().byId().get(partition.placement());
+        return placement == null || metadata.tables().use(placement.of());
+    }
+
     /// As [#explanation()], without the tables that are served and only cannot be backed up.
     public Optional<String> explanationOfUnserved() {
         return explanation(partition -> has(partition)

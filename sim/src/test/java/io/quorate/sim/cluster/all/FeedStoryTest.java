@@ -7,6 +7,7 @@ import io.quorate.core.backup.Gaps;
 import io.quorate.core.commitlog.DamagedLogException;
 import io.quorate.core.control.LayoutPolicy;
 import io.quorate.core.control.LossForecast;
+import io.quorate.core.control.Outage;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.identity.NodeId;
@@ -231,6 +232,9 @@ class FeedStoryTest {
     void backupsAndCommandsOverAllKeysDoNotWaitForAFormerPartition() {
         Story story = story(Rules.ALL, "changes=1h");
         loseFormerPartition(story);
+        var outage = new Outage(story.now(), node -> node.value() != 3);
+        assertThat(outage.explanation()).isPresent();
+        assertThat(outage.explanationOfKeys()).isEmpty();
         List<OrderedStore.Outcome> outcomes = new ArrayList<>();
         story.node(1)
                 .running()
