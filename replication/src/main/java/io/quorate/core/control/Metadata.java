@@ -212,6 +212,11 @@ public record Metadata(
                         .anyMatch(state -> state.involves(node));
     }
 
+    /// True for a placement that only a change feed keeps. Backups and commands over all keys must not wait for it.
+    public boolean hasOnlyEvents(Placement placement) {
+        return tables.feeds().keep(placement.id()) && !tables.use(placement.of());
+    }
+
     /// The number of the placement that holds a table's keys; empty if there is none yet.
     public Optional<Integer> placementOf(Table table) {
         return table.quorum().isPresent()

@@ -89,7 +89,7 @@ public record Outage(Metadata metadata, Predicate<NodeId> isAlive) {
 
     private boolean hasKeys(PartitionId partition) {
         Placement placement = metadata.placements().byId().get(partition.placement());
-        return placement == null || metadata.tables().use(placement.of());
+        return placement == null || !metadata.hasOnlyEvents(placement);
     }
 
     /// As [#explanation()], without the tables that are served and only cannot be backed up.
@@ -134,8 +134,7 @@ public record Outage(Metadata metadata, Predicate<NodeId> isAlive) {
     List<PartitionId> partitions() {
         List<PartitionId> all = new ArrayList<>();
         for (Placement placement : metadata.placements().byId().values()) {
-            if (!metadata.tables().use(placement.of())
-                    && !metadata.tables().feeds().keep(placement.id())) continue;
+            if (!metadata.tables().use(placement.of()) && !metadata.hasOnlyEvents(placement)) continue;
             for (int number = 0; number < placement.partitions().size(); number++) {
                 all.add(new PartitionId(placement.id(), number));
             }

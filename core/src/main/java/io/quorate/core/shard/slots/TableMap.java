@@ -541,7 +541,7 @@ public final class TableMap implements SlotMap {
     private List<Layout.Area> areas(Partitioning partitioning) {
         List<Layout.Area> all = new ArrayList<>();
         for (Placement placement : placements.values()) {
-            if (hasOnlyEvents(placement)) continue;
+            if (known.hasOnlyEvents(placement)) continue;
             for (Spans.Owner owner : placement.spans().ownersWithCommon()) {
                 all.add(new Layout.Area(
                         new PartitionId(placement.id(), owner.number()).code(),
@@ -559,11 +559,6 @@ public final class TableMap implements SlotMap {
         }
         all.sort(Comparator.comparingInt(Layout.Area::firstSlot));
         return all;
-    }
-
-    /// True for a placement that only a change feed keeps. Backups and commands over all keys must not wait for it.
-    private boolean hasOnlyEvents(Placement placement) {
-        return known.tables().feeds().keep(placement.id()) && !known.tables().use(placement.of());
     }
 
     private static Set<Integer> placementsOf(Metadata metadata) {
