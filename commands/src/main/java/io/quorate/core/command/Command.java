@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 /// @param categories ACL categories that do not follow from the flags: see [#aclCategories()]
 /// @param tips hints for clients and proxies, as Redis names them
 /// @param docs documentation for users
+/// @param isScripting true for the commands that run or manage scripts and functions
 /// @param subcommands empty unless the command is a container
 /// @param isListed whether `COMMAND` and the manual list the command
 /// @param apart splits a request whose keys lie in several partitions of a cluster; if empty, such a request is refused
@@ -36,6 +37,7 @@ public record Command(
         Set<Category> categories,
         List<String> tips,
         CommandDocs docs,
+        boolean isScripting,
         List<Command> subcommands,
         boolean isListed,
         Optional<Course.Maker> apart,
@@ -197,11 +199,6 @@ public record Command(
     /// True for `EVAL`, `FCALL` and their kind, whose first argument names what runs.
     public boolean runsScript() {
         return is(Flag.NO_MANDATORY_KEYS) && isScripting();
-    }
-
-    /// True for the commands that run or manage scripts and functions.
-    public boolean isScripting() {
-        return docs.group().equals("scripting");
     }
 
     /// True if the command accepts this number of arguments, its name included.
@@ -402,6 +399,7 @@ public record Command(
                     Collections.unmodifiableSet(categories.clone()),
                     List.copyOf(tips),
                     new CommandDocs(group, since, complexity, summary, syntax, deprecation),
+                    group.equals("scripting"),
                     List.copyOf(subcommands),
                     isListed,
                     apart,

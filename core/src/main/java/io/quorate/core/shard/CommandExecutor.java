@@ -124,10 +124,12 @@ final class CommandExecutor {
         RowSource source = request.source();
         if (source != null) return source.begin();
         Partition partition = request.target().partition();
-        Request.Confirmed confirmed = request.confirmed();
-        if (confirmed != null)
-            return partition.beginReading(request.fetched(), request.shownOffset(), confirmed.time());
-        if (!request.readsNewest()) return partition.beginReading(request.fetched(), request.shownOffset());
+        if (!request.readsNewest()) {
+            Request.Confirmed confirmed = request.confirmed();
+            return confirmed == null
+                    ? partition.beginReading(request.fetched(), request.shownOffset())
+                    : partition.beginReading(request.fetched(), request.shownOffset(), confirmed.time());
+        }
         // Beside a long script nothing may write, be it only the deletion of an expired key that WATCH has found.
         boolean mayWrite = !longScript.keeps(request.target().number()) || longScript.isOf(request.connection());
         return mayWrite

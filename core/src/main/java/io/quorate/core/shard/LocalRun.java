@@ -72,8 +72,13 @@ record LocalRun(ShardContext shard, Features features, Backpressure backpressure
 
     @Override
     public Verdict commit(Request request, Execution execution, Reply reply, long beganNanos) {
+        return execution.transaction().isReadOnly()
+                ? reply(request, execution, reply, 0, beganNanos)
+                : append(request, execution, reply, beganNanos);
+    }
+
+    private Verdict append(Request request, Execution execution, Reply reply, long beganNanos) {
         Transaction transaction = execution.transaction();
-        if (transaction.isReadOnly()) return reply(request, execution, reply, 0, beganNanos);
         String contradiction = features.commitWait.refusal(request.target(), transaction.time());
         if (contradiction != null && !(reply instanceof Reply.Blocked))
             return responder.replyUnwritten(request, Reply.error(contradiction), beganNanos);

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Statistics for each command: number of runs, number of errors, run times.
 public final class CommandStats {
@@ -38,6 +39,10 @@ public final class CommandStats {
 
     /// By identity: each command is one declaration, and hashing the record would cost more than many runs.
     private final IdentityHashMap<Command, Runs> byCommand = new IdentityHashMap<>();
+
+    /// The command that has run last. A pipeline mostly repeats it, which then needs no lookup.
+    private @Nullable Runs last;
+
     private long total;
     private long totalNanos;
 
@@ -48,11 +53,12 @@ public final class CommandStats {
     }
 
     /// Counts a run within a transaction or a script, whose own run time includes it.
+    @SuppressWarnings("ReferenceEquality") // as in #byCommand
     public void ranWithin(Command command, long nanos, boolean hasFailed) {
-        Runs runs = byCommand.get(command);
-        if (runs == null) {
-            runs = new Runs(command);
-            byCommand.put(command, runs);
+        Runs runs = last;
+        if (runs == null || runs.command != command) {
+            runs = byCommand.computeIfAbsent(command, Runs::new);
+            last = runs;
         }
         runs.latency.record(nanos);
         if (hasFailed) runs.failures++;
@@ -93,6 +99,7 @@ public final class CommandStats {
     /// Resets all statistics to zero.
     public void reset() {
         byCommand.clear();
+        last = null;
         total = 0;
         totalNanos = 0;
     }

@@ -191,7 +191,10 @@ public final class Caches {
     public Verdict admit(Request request, Transaction run) {
         if (!run.mayGrow() && run.transfers().isEmpty() || run.isReadOnly()) return CONTINUE;
         if (version != shard.partitions().version()) refresh();
-        if (budgets.isEmpty()) return CONTINUE;
+        return budgets.isEmpty() ? CONTINUE : admitToBudgets(request, run);
+    }
+
+    private Verdict admitToBudgets(Request request, Transaction run) {
         List<Budget> entered = enteredBy(run.transfers());
         Budget last = null;
         for (WriteSet.Change change : run.writeSet().changes()) {

@@ -26,6 +26,10 @@ final class LastUses {
     private int recentCount;
     private long now;
 
+    /// Keeps the compiler from removing the first loads of [#enterRecent].
+    @SuppressWarnings("UnusedVariable")
+    private long prefetchedSum;
+
     LastUses(long startNanos, int slotCountMax) {
         this.startNanos = startNanos;
         this.slotCountMax = slotCountMax;
@@ -64,6 +68,14 @@ final class LastUses {
     }
 
     private void enterRecent() {
+        // The search of a set branches on what it loads, which keeps the next load from starting. This loop does not.
+        long sum = 0;
+        for (int i = 0; i < recentCount; i++) {
+            int first = setOf(recent[i]);
+            sum += slots[first] + slots[first + SET_SLOTS - 1];
+        }
+        prefetchedSum += sum;
+
         for (int i = 0; i < recentCount; i++) {
             int key = recent[i];
             int slot = slotOf(key);
@@ -77,9 +89,14 @@ final class LastUses {
         recentCount = 0;
     }
 
+    /// The first slot of a key's set.
+    private int setOf(int key) {
+        return key * SPREAD >>> Integer.numberOfLeadingZeros(slots.length - 1) & -SET_SLOTS;
+    }
+
     /// The slot of a key; else a free one of its set, or the oldest.
     private int slotOf(int key) {
-        int first = key * SPREAD >>> Integer.numberOfLeadingZeros(slots.length - 1) & -SET_SLOTS;
+        int first = setOf(key);
         int oldest = first;
         for (int slot = first; slot < first + SET_SLOTS; slot++) {
             if ((int) slots[slot] == key) return slot;

@@ -48,6 +48,10 @@ public final class Locks implements LockEnv, PartitionObserver {
         Fence fence = request.options().find(FencedPrefix.FENCE);
         boolean isBare = fence == null && !LockCommands.changesLock(request.command());
         if (request.isExec() ? !MultiState.of(request.connection()).isWhole() : isBare) return target;
+        return routeWithLocks(request, target, fence);
+    }
+
+    private Target routeWithLocks(Request request, Target target, @Nullable Fence fence) {
         boolean isFenced = admit(fence);
         boolean changesLock = false;
         for (Invocation part : MultiState.partsOf(request)) {

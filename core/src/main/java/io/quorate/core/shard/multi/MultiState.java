@@ -69,13 +69,8 @@ public final class MultiState {
 
     /// True inside `MULTI`.
     public static boolean isOpen(Connection connection) {
-        return queueOf(connection) != null;
-    }
-
-    /// Makes no state: most connections never need one.
-    private static @Nullable CommandQueue queueOf(Connection connection) {
         MultiState state = connection.find(STATE);
-        return state == null ? null : state.queue;
+        return state != null && state.queue != null;
     }
 
     /// True if a connection watches keys.
@@ -88,7 +83,8 @@ public final class MultiState {
 
     /// Queues a request that comes inside `MULTI`.
     public static Verdict enqueue(Request request) {
-        CommandQueue queue = queueOf(request.connection());
+        MultiState state = request.connection().find(STATE); // makes no state: most connections never need one
+        CommandQueue queue = state == null ? null : state.queue;
         if (queue == null || request.command().is(Command.Flag.UNQUEUED)) return CONTINUE;
         RequestOptions options = request.connection().isNode()
                 ? request.options()

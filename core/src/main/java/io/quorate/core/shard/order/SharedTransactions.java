@@ -88,8 +88,11 @@ public final class SharedTransactions {
 
     /// The request to start for a routed one: one that stands for it and its queued neighbours, or else itself.
     public Request begunBy(Request first) {
+        return first.connection().isBehind() && mayBegin(first) ? shareIfItPays(first) : first;
+    }
+
+    private Request shareIfItPays(Request first) {
         Connection connection = first.connection();
-        if (!connection.isBehind() || !mayBegin(first)) return first;
         Pace pace = connection.state(STATE, Pace::new);
         if (connection.dequeuedCount() < pace.singlyUntil) return first;
         boolean isSingleWrite = first.target().number() >= 0 && first.target().mayWrite();

@@ -92,7 +92,11 @@ public final class FollowerReads {
             return CONTINUE;
         }
         NodeId leader = request.log().leaderToAsk();
-        if (leader == null || !isPlainRead(request) || isInPipeline(request.connection())) return CONTINUE;
+        return leader == null ? CONTINUE : askIfItPays(request, asking, leader);
+    }
+
+    private Verdict askIfItPays(Request request, ReadIndexes asking, NodeId leader) {
+        if (!isPlainRead(request) || isInPipeline(request.connection())) return CONTINUE;
         List<byte[]> keys = request.command().keysOf(request.arguments());
         if (keys.isEmpty() || keys.getFirst().length > KEY_BYTES_MAX) return CONTINUE;
         long now = shard.env().monotonicNanos();
@@ -150,7 +154,7 @@ public final class FollowerReads {
     /// True if a run on this copy does not count, and the request must go to the leader: it has met something expired,
     /// whose deletion must be logged, or it needs more than one turn.
     public boolean leavesToLeader(Request request, Transaction run, Reply reply) {
-        if (request.confirmed() == null) return false;
+        if (request.readsNewest() || request.confirmed() == null) return false;
         boolean hasExpired = run.hasMetExpired() && shard.rules().hold(Rule.FOLLOWER_SHOWS_NO_EXPIRY);
         if (!hasExpired && !(reply instanceof Reply.Continued)) return false;
         Objects.requireNonNull(request.find(PROGRESS)).index = ReadIndex.NONE;

@@ -1,13 +1,13 @@
 package io.quorate.core.shard.request;
 
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// The state that features attach to a [Connection] or a [Request]: at most one value for each [Tag].
 ///
-/// The values are few, so they are searched in order.
+/// The values are few, so they form a linked list. A request is searched a dozen times and mostly has none, which
+/// shows without a read from memory.
 public final class Attachments {
-    public static final Attachments NONE = new Attachments(new Object[0]);
+    public static final Attachments NONE = new Attachments(null, null, null);
 
     /// The name of a value. Only code that has the tag reaches the value.
     public static final class Tag<T> {
@@ -17,23 +17,27 @@ public final class Attachments {
         }
     }
 
-    /// Each tag, followed by its value.
-    private final Object[] pairs;
+    private final @Nullable Tag<?> tag;
+    private final @Nullable Object value;
 
-    private Attachments(Object[] pairs) {
-        this.pairs = pairs;
+    /// Null only in [#NONE].
+    private final @Nullable Attachments earlier;
+
+    private Attachments(@Nullable Tag<?> tag, @Nullable Object value, @Nullable Attachments earlier) {
+        this.tag = tag;
+        this.value = value;
+        this.earlier = earlier;
     }
 
     @SuppressWarnings({"unchecked", "ReferenceEquality"}) // a tag is itself, and #with has checked the type
-    <T> @Nullable T find(Tag<T> tag) {
-        for (int i = 0; i < pairs.length; i += 2) if (pairs[i] == tag) return (T) pairs[i + 1];
+    <T> @Nullable T find(Tag<T> wanted) {
+        for (Attachments each = this; each != NONE && each != null; each = each.earlier) {
+            if (each.tag == wanted) return (T) each.value;
+        }
         return null;
     }
 
-    <T> Attachments with(Tag<T> tag, T value) {
-        Object[] more = Arrays.copyOf(pairs, pairs.length + 2);
-        more[pairs.length] = tag;
-        more[pairs.length + 1] = value;
-        return new Attachments(more);
+    <T> Attachments with(Tag<T> itsTag, T added) {
+        return new Attachments(itsTag, added, this);
     }
 }

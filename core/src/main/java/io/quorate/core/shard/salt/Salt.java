@@ -142,6 +142,10 @@ public final class Salt implements Execution.Interceptor {
     public Target route(Request request, Target target) {
         if (!partitions.hasSalt() || request.isExec() || request.command().runsScript())
             return target; // these start again when they meet a part
+        return routeByParts(request, target);
+    }
+
+    private Target routeByParts(Request request, Target target) {
         Command command = request.command();
         for (byte[] key : command.keysOf(request.arguments())) {
             Table table = saltedTableOf(key);

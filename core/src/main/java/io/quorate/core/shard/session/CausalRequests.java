@@ -108,7 +108,10 @@ public record CausalRequests(ShardContext shard) {
     public Verdict awaitSession(Request request) {
         Target target = request.target();
         ClientSession session = target.isCausal() && !target.spans() ? sessionOf(request) : null;
-        if (session == null) return CONTINUE;
+        return session == null ? CONTINUE : awaitSession(request, target, session);
+    }
+
+    private Verdict awaitSession(Request request, Target target, ClientSession session) {
         boolean isHeldUp = SessionState.of(request.connection()).away().holdUp(target) || session.isForgetting();
         if (isHeldUp && !awaitEarlier(request).goesOn()) return TAKEN;
         if (!request.mayBeDone() && session.findsLossBeforeMove(target.number()))
