@@ -150,9 +150,11 @@ final class Mixture {
             if (request[i].equals("K")) request[i] = key;
             else if (request[i].equals("L")) request[i] = other;
         }
-        String answer = print(client.ask(request), key, other);
-        if (!step.getLast().equals("*"))
-            assertThat(answer).as("%s: %s of %s", when, step.getFirst(), tag).isEqualTo(step.getLast());
+        Object answer = client.ask(request);
+        if (step.getLast().equals("*")) return;
+        assertThat(print(answer, key, other))
+                .as("%s: %s of %s got %s", when, step.getFirst(), tag, answer)
+                .isEqualTo(step.getLast());
     }
 
     /// The printed reply; only the first word of an error.
