@@ -43,8 +43,8 @@ final class SizeCommand extends ReportCommand {
     /// The replicas in `bench cluster`.
     private static final int MEASURED_REPLICAS = 3;
 
-    /// Two shards read 1.89 times as fast as one: docs/operate/cores.md.
-    private static final String SERIAL_SHARE = "0.06";
+    /// Two shards read 1.78 times as fast as one: docs/operate/cores.md.
+    private static final String SERIAL_SHARE = "0.12";
 
     private static final double MONTH = Hazard.YEAR / 12;
 

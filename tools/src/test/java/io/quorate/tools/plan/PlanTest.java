@@ -103,7 +103,7 @@ class PlanTest {
     @Test
     void moreCoresGainLessAndFewDisksFail() {
         assertThat(Run.json("plan size --writes 1m --cores 64").getDouble("effective-cores"))
-                .isBetween(13.0, 14.0);
+                .isBetween(7.0, 8.0);
         assertThat(Run.json("plan size --writes 1m --cores 64").getInt("nodes"))
                 .isGreaterThan(2
                         * Run.json("plan size --writes 1m --cores 64 --serial-share 0")
