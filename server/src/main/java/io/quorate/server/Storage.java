@@ -257,6 +257,7 @@ final class Storage implements AutoCloseable {
 
     @Override
     public void close() {
+        for (ShardFiles shard : shards) shard.store().stop();
         closeAll(opened);
     }
 

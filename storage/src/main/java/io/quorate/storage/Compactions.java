@@ -183,9 +183,11 @@ final class Compactions implements AutoCloseable {
         }
     }
 
-    /// Ends the compaction under way early, and all later ones at once. For any thread, before [#close()].
+    /// Abandons the compactions under way, and lets no other begin. That includes RocksDB's own, because the compaction
+    /// of a range waits for them. It also ends all flushes, so no write may follow. For any thread, before
+    /// [#close()].
     void cancel() {
-        options.setCanceled(true);
+        db.cancelAllBackgroundWork(false);
     }
 
     @Override

@@ -42,8 +42,8 @@ import org.rocksdb.RocksDBException;
 /// The rows of a partition form a [Run]. Moving them to another partition rewrites only the mark that names the run;
 /// dropping them is a single range delete.
 ///
-/// Threads: the methods of [OrderedStore] are for the shard's thread. [#close()] may be called from any thread once
-/// the shard calls none of them any more; [#estimates()] and [Backup] at any time.
+/// Threads: the methods of [OrderedStore] are for the shard's thread. [#stop()] and [#close()] may be called from any
+/// thread once the shard calls none of them any more; [#estimates()] and [Backup] at any time.
 public final class RocksStore implements OrderedStore, AutoCloseable {
     /// Changes and flushes that may be queued: several for each of some thousand partitions.
     private static final int WAITING_WRITES_MAX = 1 << 16;
@@ -95,6 +95,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     private final Set<RowsView> views = ConcurrentHashMap.newKeySet();
 
     private int lastRun;
+    private boolean isStopped;
     private boolean isOpen = true;
 
     private interface Read<T> {
@@ -414,14 +415,14 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         }
     }
 
-    /// Links or copies all applied rows into a new folder. Blocks, and [#close()] waits for it.
+    /// Links or copies all applied rows into a new folder. Blocks, and [#stop()] waits for it.
     ///
     /// @param folder must not exist
-    /// @throws UnusableStoreException if the copy fails, or if the store is closed
+    /// @throws UnusableStoreException if the copy fails, or if the store is stopped
     void checkpoint(Path folder) throws UnusableStoreException {
         open.readLock().lock();
         try {
-            if (!isOpen) throw new UnusableStoreException("the node is stopping");
+            if (isStopped) throw new UnusableStoreException("the node is stopping");
             database.checkpoint(folder);
         } catch (RocksDBException failure) {
             throw new UnusableStoreException(String.valueOf(failure.getMessage()), failure);
@@ -430,19 +431,35 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         }
     }
 
-    /// Completes pending operations and closes the files. Blocks. Rows that were not flushed are only in the
-    /// commit log.
-    @Override
-    public void close() {
+    /// Completes pending writes and flushes, and then abandons the compactions. Blocks.
+    ///
+    /// The stores of a node share the threads for compactions, so one may wait for those of another. Therefore all
+    /// are stopped before the first is closed.
+    public void stop() {
+        if (compactor.isShutdown()) return;
+        compactor.shutdown();
         tokens.stop();
         keys.stop();
-        if (!compactor.isShutdown()) {
+        database.pace().end();
+        writer.close();
+        flusher.close();
+        open.writeLock().lock();
+        try {
+            isStopped = true;
             compactions.cancel();
-            database.pace().end();
+        } finally {
+            open.writeLock().unlock();
         }
+    }
+
+    /// Stops the store, completes pending reads and closes the files. Blocks. Rows that were not flushed are only in
+    /// the commit log.
+    @Override
+    public void close() {
+        stop();
         compactor.close();
-        for (ThreadPoolExecutor threads :
-                List.of(readers, ahead, longScans, bulkScans, viewer, writer, flusher, filterScans)) threads.close();
+        for (ThreadPoolExecutor threads : List.of(readers, ahead, longScans, bulkScans, viewer, filterScans))
+            threads.close();
         open.writeLock().lock();
         try {
             if (!isOpen) return;

@@ -1,0 +1,111 @@
+package io.quorate.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.store.OrderedStore;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.MutableColumnFamilyOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+/// A store that stops does not wait for a compaction, which may take minutes.
+class CancelledCompactionTest {
+    /// So slow that no compaction ends by itself.
+    private static final long CRAWL_BYTES = 1_000;
+
+    private final Garbage garbage = new Garbage();
+
+    @TempDir
+    private Path folder;
+
+    private RocksDatabase database;
+    private RocksDB db;
+    private Compactions compactions;
+
+    /// Fills level 0 with files that overlap.
+    @BeforeEach
+    void fill() throws UnusableStoreException, RocksDBException {
+        database = RocksDatabase.open(folder, RocksConfig.DEFAULT);
+        db = database.db();
+        compactions = new Compactions(database, folder, garbage, OrderedStore.Outcome.Done::new);
+        letRocksCompact(false);
+        var random = new SplittableRandom(1);
+        try (var waiting = new FlushOptions().setWaitForFlush(true)) {
+            for (int file = 0; file < RocksDatabase.LEVEL_0_FILES; file++) {
+                for (int row = 0; row < 100; row++) {
+                    byte[] value = new byte[10_000];
+                    random.nextBytes(value);
+                    db.put(StoreDriver.key("k" + row + "/" + file).bytes(), value);
+                }
+                db.flush(waiting);
+            }
+        }
+        database.pace().limiter().setBytesPerSecond(CRAWL_BYTES);
+        garbage.add(new Garbage.Span(new byte[] {1}, new byte[] {2}, 1L << 30, 0));
+    }
+
+    @AfterEach
+    void close() {
+        database.pace().end();
+        compactions.close();
+        database.close();
+    }
+
+    @Test
+    void theCompactionOfARangeIsAbandoned() throws Exception {
+        List<String> before = files();
+        Thread looking = Thread.ofPlatform().start(compactions::look);
+        awaitCompactions(1);
+
+        cancel(looking);
+
+        assertThat(files()).isEqualTo(before);
+    }
+
+    @Test
+    void aCompactionThatRocksHasBegunIsAbandonedToo() throws Exception {
+        List<String> before = files();
+        letRocksCompact(true);
+        awaitCompactions(1);
+        Thread looking = Thread.ofPlatform().start(compactions::look);
+
+        cancel(looking);
+
+        assertThat(files()).isEqualTo(before);
+    }
+
+    private void cancel(Thread looking) throws InterruptedException, RocksDBException {
+        compactions.cancel();
+        database.pace().end();
+        looking.join();
+        awaitCompactions(0);
+    }
+
+    private void letRocksCompact(boolean isAllowed) throws RocksDBException {
+        db.setOptions(MutableColumnFamilyOptions.builder()
+                .setDisableAutoCompactions(!isAllowed)
+                .build());
+    }
+
+    private void awaitCompactions(long count) throws RocksDBException, InterruptedException {
+        while (db.getLongProperty("rocksdb.num-running-compactions") != count) {
+            if (Thread.interrupted()) throw new InterruptedException();
+            Thread.onSpinWait();
+        }
+    }
+
+    private List<String> files() {
+        return db.getLiveFilesMetaData().stream()
+                .map(LiveFileMetaData::fileName)
+                .sorted()
+                .toList();
+    }
+}
