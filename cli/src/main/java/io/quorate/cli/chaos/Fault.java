@@ -27,7 +27,9 @@ enum Fault {
                 throws IOException, InterruptedException {
             for (int node : nodes) {
                 int status = cluster.stop(node);
-                if (status != 0) throw new IOException(ClusterProcesses.name(node) + " ended with status " + status);
+                if (status != 0)
+                    throw new IOException(
+                            ClusterProcesses.name(node) + " ended with status " + status + " after SIGTERM");
             }
         }
 

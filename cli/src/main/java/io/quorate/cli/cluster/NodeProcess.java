@@ -184,7 +184,9 @@ public final class NodeProcess {
     public void terminate() throws InterruptedException {
         isToEnd = true;
         resume();
-        process.destroy();
+        // Process.destroy would also end the node's input. The node would take its parent for dead, and cut its stop
+        // short.
+        process.toHandle().destroy();
     }
 
     /// Waits for the end of the process, but no longer than a time.
