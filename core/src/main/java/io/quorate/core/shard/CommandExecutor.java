@@ -125,6 +125,7 @@ final class CommandExecutor {
         if (source != null) return source.begin();
         Partition partition = request.target().partition();
         if (!request.readsNewest()) {
+            // Asked only here, because the JIT does not inline this call while no read has ever been confirmed.
             Request.Confirmed confirmed = request.confirmed();
             return confirmed == null
                     ? partition.beginReading(request.fetched(), request.shownOffset())

@@ -83,7 +83,9 @@ public final class MultiState {
 
     /// Queues a request that comes inside `MULTI`.
     public static Verdict enqueue(Request request) {
-        MultiState state = request.connection().find(STATE); // makes no state: most connections never need one
+        // Most connections never need a state, so none is made. The lookup has no method of its own, because the JIT
+        // does not inline one that returns a CommandQueue while that class is not loaded.
+        MultiState state = request.connection().find(STATE);
         CommandQueue queue = state == null ? null : state.queue;
         if (queue == null || request.command().is(Command.Flag.UNQUEUED)) return CONTINUE;
         RequestOptions options = request.connection().isNode()

@@ -154,6 +154,7 @@ public final class FollowerReads {
     /// True if a run on this copy does not count, and the request must go to the leader: it has met something expired,
     /// whose deletion must be logged, or it needs more than one turn.
     public boolean leavesToLeader(Request request, Transaction run, Reply reply) {
+        // The first test is for speed: the JIT does not inline the second while no read has ever been confirmed.
         if (request.readsNewest() || request.confirmed() == null) return false;
         boolean hasExpired = run.hasMetExpired() && shard.rules().hold(Rule.FOLLOWER_SHOWS_NO_EXPIRY);
         if (!hasExpired && !(reply instanceof Reply.Continued)) return false;

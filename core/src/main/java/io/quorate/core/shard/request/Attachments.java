@@ -1,11 +1,12 @@
 package io.quorate.core.shard.request;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The state that features attach to a [Connection] or a [Request]: at most one value for each [Tag].
 ///
-/// The values are few, so they form a linked list. A request is searched a dozen times and mostly has none, which
-/// shows without a read from memory.
+/// The values are few, so they form a linked list. A request is searched a dozen times, and most have no value. For
+/// them, a search is one comparison with [#NONE].
 public final class Attachments {
     public static final Attachments NONE = new Attachments(null, null, null);
 
@@ -31,7 +32,7 @@ public final class Attachments {
 
     @SuppressWarnings({"unchecked", "ReferenceEquality"}) // a tag is itself, and #with has checked the type
     <T> @Nullable T find(Tag<T> wanted) {
-        for (Attachments each = this; each != NONE && each != null; each = each.earlier) {
+        for (Attachments each = this; each != NONE; each = Objects.requireNonNull(each.earlier)) {
             if (each.tag == wanted) return (T) each.value;
         }
         return null;
