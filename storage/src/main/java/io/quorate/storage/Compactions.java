@@ -183,8 +183,19 @@ final class Compactions implements AutoCloseable {
         }
     }
 
+    /// Lets level 0 grow past its limit, so that writes and flushes no longer wait for a compaction. For any thread.
+    void releaseWrites() {
+        try {
+            db.setOptions(MutableColumnFamilyOptions.builder()
+                    .setDisableAutoCompactions(true)
+                    .build());
+        } catch (RocksDBException failure) {
+            // No room for the file with the options. RocksDB has applied the option before it writes that file.
+        }
+    }
+
     /// Abandons the compactions under way, and lets no other begin. That includes RocksDB's own, because the compaction
-    /// of a range waits for them. It also ends all flushes, so no write may follow. For any thread, before
+    /// of a range waits for them. Later flushes fail, and a write that needs one never ends. For any thread, before
     /// [#close()].
     void cancel() {
         db.cancelAllBackgroundWork(false);

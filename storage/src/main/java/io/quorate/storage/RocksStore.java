@@ -84,7 +84,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
     private final ThreadPoolExecutor flusher;
     private final ThreadPoolExecutor filterScans;
     private final int waitingReadsMax;
-    /// Write-locked by [#close()], read-locked by other threads while they use the database.
+    /// Write-locked by [#stop()] and [#close()], read-locked by other threads while they use the database.
     private final ReentrantReadWriteLock open = new ReentrantReadWriteLock();
 
     /// The run of each partition that has rows. For the shard's thread only.
@@ -441,6 +441,7 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
         tokens.stop();
         keys.stop();
         database.pace().end();
+        compactions.releaseWrites();
         writer.close();
         flusher.close();
         open.writeLock().lock();
@@ -471,7 +472,6 @@ public final class RocksStore implements OrderedStore, AutoCloseable {
             diskWrites.close();
             compactions.close();
             database.close();
-
         } finally {
             open.writeLock().unlock();
         }

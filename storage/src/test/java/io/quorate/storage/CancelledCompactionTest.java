@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.store.OrderedStore;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.LiveFileMetaData;
@@ -17,6 +19,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /// A store that stops does not wait for a compaction, which may take minutes.
+@Timeout(120)
 class CancelledCompactionTest {
     /// So slow that no compaction ends by itself.
     private static final long CRAWL_BYTES = 1_000;
@@ -29,6 +32,7 @@ class CancelledCompactionTest {
     private RocksDatabase database;
     private RocksDB db;
     private Compactions compactions;
+    private Thread looking;
 
     /// Fills level 0 with files that overlap.
     @BeforeEach
@@ -36,11 +40,12 @@ class CancelledCompactionTest {
         database = RocksDatabase.open(folder, RocksConfig.DEFAULT);
         db = database.db();
         compactions = new Compactions(database, folder, garbage, OrderedStore.Outcome.Done::new);
+        looking = Thread.ofPlatform().unstarted(compactions::look);
         letRocksCompact(false);
         var random = new SplittableRandom(1);
         try (var waiting = new FlushOptions().setWaitForFlush(true)) {
-            for (int file = 0; file < RocksDatabase.LEVEL_0_FILES; file++) {
-                for (int row = 0; row < 100; row++) {
+            for (int file = 0; file < RocksDatabase.LEVEL_0_FILES_MAX; file++) {
+                for (int row = 0; row < 50; row++) {
                     byte[] value = new byte[10_000];
                     random.nextBytes(value);
                     db.put(StoreDriver.key("k" + row + "/" + file).bytes(), value);
@@ -53,8 +58,8 @@ class CancelledCompactionTest {
     }
 
     @AfterEach
-    void close() {
-        database.pace().end();
+    void close() throws InterruptedException, RocksDBException {
+        cancel();
         compactions.close();
         database.close();
     }
@@ -62,10 +67,10 @@ class CancelledCompactionTest {
     @Test
     void theCompactionOfARangeIsAbandoned() throws Exception {
         List<String> before = files();
-        Thread looking = Thread.ofPlatform().start(compactions::look);
+        looking.start();
         awaitCompactions(1);
 
-        cancel(looking);
+        cancel();
 
         assertThat(files()).isEqualTo(before);
     }
@@ -75,14 +80,33 @@ class CancelledCompactionTest {
         List<String> before = files();
         letRocksCompact(true);
         awaitCompactions(1);
-        Thread looking = Thread.ofPlatform().start(compactions::look);
+        looking.start();
+        await(() -> Arrays.stream(looking.getStackTrace())
+                .anyMatch(frame -> frame.getMethodName().equals("compactRange")));
 
-        cancel(looking);
+        cancel();
 
         assertThat(files()).isEqualTo(before);
     }
 
-    private void cancel(Thread looking) throws InterruptedException, RocksDBException {
+    @Test
+    void theLastWriteAndFlushDoNotWaitForRoomInLevel0() throws Exception {
+        List<String> before = files();
+        letRocksCompact(true);
+        awaitCompactions(1);
+        assertThat(db.getLongProperty("rocksdb.is-write-stopped")).isOne();
+
+        compactions.releaseWrites();
+
+        assertThat(db.getLongProperty("rocksdb.is-write-stopped")).isZero();
+        db.put(StoreDriver.key("last").bytes(), new byte[1]);
+        try (var waiting = new FlushOptions().setWaitForFlush(true)) {
+            db.flush(waiting);
+        }
+        assertThat(files()).containsAll(before).hasSize(before.size() + 1);
+    }
+
+    private void cancel() throws InterruptedException, RocksDBException {
         compactions.cancel();
         database.pace().end();
         looking.join();
@@ -96,7 +120,15 @@ class CancelledCompactionTest {
     }
 
     private void awaitCompactions(long count) throws RocksDBException, InterruptedException {
-        while (db.getLongProperty("rocksdb.num-running-compactions") != count) {
+        await(() -> db.getLongProperty("rocksdb.num-running-compactions") == count);
+    }
+
+    private interface Condition {
+        boolean holds() throws RocksDBException;
+    }
+
+    private static void await(Condition condition) throws RocksDBException, InterruptedException {
+        while (!condition.holds()) {
             if (Thread.interrupted()) throw new InterruptedException();
             Thread.onSpinWait();
         }
