@@ -114,7 +114,7 @@ record Responder(ShardContext shard, Features features, KeyspaceCounts counts, C
 
     /// Answers a request that was not routed. A refused `EXEC` ends its transaction; any other command aborts it.
     void refuse(Connection connection, boolean isExec, Reply error) {
-        features.transactions.spoil(connection, isExec);
+        features.transactions.spoil(connection, isExec, error);
         shard.gate().answer(connection, PendingReply.released(error));
     }
 

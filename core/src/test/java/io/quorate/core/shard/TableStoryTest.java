@@ -167,6 +167,21 @@ class TableStoryTest {
         assertThat(answer(1, "GET other")).isEqualTo("nil");
     }
 
+    /// The client has seen only `QUEUED`, so the reply to `EXEC` must name the cause.
+    @Test
+    void aForwardedTransactionGetsTheErrorOfACommandThatTheLeaderRefuses() {
+        tables.decide(tables.created(Preset.STRONG.table("t"))).learns(1);
+        var client = cluster.node(2).connectPlain().say("MULTI", "SET {a}:k v", "SET t:{a} v", "EXEC", "GET {a}:k");
+        cluster.rest();
+        assertThat(client.heard())
+                .containsExactly(
+                        "OK",
+                        "QUEUED",
+                        "QUEUED",
+                        "TRYAGAIN table t is being created: nothing was done, try again",
+                        "nil");
+    }
+
     @Test
     void aTableWithKeysIsNotDroppedUnasked() {
         create();

@@ -4,6 +4,7 @@ import io.quorate.core.command.Databases;
 import io.quorate.core.shard.request.Invocation;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The commands between `MULTI` and `EXEC`.
 final class CommandQueue {
@@ -19,7 +20,7 @@ final class CommandQueue {
     private int database;
 
     private long bytes;
-    private boolean aborted;
+    private @Nullable String refusal;
 
     CommandQueue(int database) {
         this.database = database;
@@ -48,11 +49,18 @@ final class CommandQueue {
 
     /// True if a command was refused instead of queued, so that `EXEC` runs none.
     boolean isAborted() {
-        return aborted;
+        return refusal != null;
     }
 
-    void abort() {
-        aborted = true;
+    /// The error for `EXEC`; null unless the transaction [is aborted][#isAborted].
+    @Nullable
+    String refusal() {
+        return refusal;
+    }
+
+    /// @param error for `EXEC`; the first one counts
+    void abort(String error) {
+        if (refusal == null) refusal = error;
         entries.clear();
     }
 }

@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 public record TransactionCommands(
         Watches watches, BiFunction<Execution, Invocation, @Nullable String> denials, Rules rules) {
     private static final String GROUP = "transactions";
+    private static final String DISCARDED = "EXECABORT Transaction discarded because of previous errors.";
     /// The command by which a node names its client's next `WATCH`: see [MultiState#naming].
     static final String NAMING = "watchas";
 
@@ -111,9 +112,8 @@ public record TransactionCommands(
         CommandQueue queue = MultiState.of(connection).queue;
         if (queue == null) throw new Refusal("ERR EXEC without MULTI");
         execution.effect(() -> end(connection));
-        if (queue.isAborted()) {
-            throw new Refusal("EXECABORT Transaction discarded because of previous errors.");
-        }
+        String refusal = queue.refusal();
+        if (refusal != null) throw new Refusal(refusal);
         if (isWatchBroken(MultiState.of(connection), execution)) return Reply.NULL_ARRAY;
         return runAll(queue.entries(), execution);
     }
@@ -233,16 +233,23 @@ public record TransactionCommands(
 
     /// Learns that a command was refused: a refused `EXEC` ends the transaction, any other command keeps it
     /// from being carried out.
-    public void spoil(Connection connection, boolean isExec) {
+    ///
+    /// The client of a forwarded transaction sees only the reply to `EXEC`, so that repeats the command's error.
+    public void spoil(Connection connection, boolean isExec, Reply error) {
+        boolean isUnseen = connection.isNode();
+        spoil(connection, isExec, isUnseen && error instanceof Reply.Error(String text) ? text : DISCARDED);
+    }
+
+    private void spoil(Connection connection, boolean isExec, String errorOfExec) {
         CommandQueue queue = MultiState.of(connection).queue;
         if (isExec) end(connection);
-        else if (queue != null) queue.abort();
+        else if (queue != null) queue.abort(errorOfExec);
     }
 
     /// Drops all writes and effects of a run. Its request counts as refused.
     public void takeBack(Request request, Execution execution) {
         execution.takeBack();
-        execution.effect(() -> spoil(request.connection(), request.isExec()));
+        execution.effect(() -> spoil(request.connection(), request.isExec(), DISCARDED));
     }
 
     /// Ends a transaction, whatever its outcome, and forgets the keys watched for it.
