@@ -29,6 +29,8 @@ public final class Hosts implements AutoCloseable {
     /// Lost packets per thousand, by sending and receiving host.
     private final int[][] lost;
 
+    private boolean isLinked;
+
     private Hosts(int count) {
         long pid = ProcessHandle.current().pid();
         this.count = count;
@@ -64,6 +66,7 @@ public final class Hosts implements AutoCloseable {
                 "link add own type veth peer name " + link + " netns "
                         + ProcessHandle.current().pid(),
                 "link set own master bridge up");
+        isLinked = true;
         batch(List.of(), "addr add " + network + "." + OWN + "/24 dev " + link, "link set " + link + " up");
         for (int host = 0; host < count; host++) {
             SystemCommand.run(List.of("ip", "netns", "add", name(host)));
@@ -158,7 +161,12 @@ public final class Hosts implements AutoCloseable {
     /// Removes the hosts. Processes on them must have ended.
     @Override
     public void close() throws IOException {
-        remove(name, network);
+        // The kernel would delete the link with its namespace, but too late for the next hosts, which need its name.
+        try {
+            if (isLinked) batch(List.of(), "link del " + link);
+        } finally {
+            remove(name, network);
+        }
     }
 
     private static void remove(String name, String network) throws IOException {
