@@ -173,6 +173,9 @@ def contend(locks, lock_seconds):
             try:
                 lock.release()
             except Exception as error:
+                # A lock that is gone before its time was lost. One that is gone later may have expired.
+                now = time.monotonic()
+                say(f"a lock for {lock_seconds} s: asked for {now - asked:.1f} s ago, granted {now - since:.1f} s ago")
                 complain(error)
 
     for thread in start(*[lambda lock=lock: contender(lock) for lock in locks]):
