@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -30,7 +31,8 @@ class ApplicationsTest {
     private static final int JOBS = 30;
     private static final int DEATHS = 2;
 
-    @TempDir
+    /// The logs of the nodes stay here after a failure.
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
     /// The reign of the leader of all keys.
