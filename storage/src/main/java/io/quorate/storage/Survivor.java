@@ -112,7 +112,7 @@ public final class Survivor {
                 .find(self)
                 .filter(_ -> old.isInvolved(self))
                 .orElseThrow(() -> new UnusableStoreException(
-                        "the node has no copy of any partition: choose another survivor, or restore a backup"));
+                        "the node has no replica of any partition: choose another survivor, or restore a backup"));
         long newestTime =
                 shards.stream().mapToLong(SurvivorRows::newestTime).max().orElseThrow();
         long time = nextEra(old, newestTime);

@@ -95,10 +95,10 @@ final class LeaderlessExplanation {
 
     private String cut() {
         if (r == 1 && w == 1) {
-            return "both sides go on with reads and writes, and become equal after the cut.";
+            return "both sides go on with reads and writes, and become equal when the network is back.";
         }
         return "a side with " + replicas(w) + " takes writes, and one with " + replicas(r)
-                + " answers reads; the rest is refused. The sides become equal after the cut.";
+                + " answers reads; the rest is refused. The sides become equal when the network is back.";
     }
 
     private String clock() {

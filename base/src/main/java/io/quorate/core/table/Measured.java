@@ -70,7 +70,7 @@ public record Measured(
                                 + " is added."));
         lines.add("Measured, losses: "
                 + (lostCount == 0
-                        ? "as far as the nodes know, no failover has cut off an acknowledged write."
+                        ? "as far as the nodes know, no failover has lost an acknowledged write."
                         : lostCount + " writes were lost in failovers although they were, or may have been,"
                                 + " acknowledged: LOST " + table.name()
                                 + " lists them, so that you can repeat them.")

@@ -95,9 +95,9 @@ public final class TableExplanation {
             return own + ". All requests are strictly serializable"
                     + (table.reads() == LeaderProof.LEASE ? " as long as leases hold." : ", whatever the clocks do.");
         }
-        return own + ". But " + (mayLose ? "a failover may cut off a write within one partition" : "")
+        return own + ". But " + (mayLose ? "a failover may lose a write within one partition" : "")
                 + (mayLose && readsCopies ? ", and " : "")
-                + (readsCopies ? "a read at the table's level may be stale and see half a transaction." : ".");
+                + (readsCopies ? "a read in the table's read mode may be stale and see half a transaction." : ".");
     }
 
     private String pipelines() {

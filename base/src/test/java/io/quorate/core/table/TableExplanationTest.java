@@ -188,7 +188,7 @@ class TableExplanationTest {
                 .contains("Measured, reads: no leader has had to confirm a read yet")
                 .contains("Measured, replicas: each has the whole log of its leader.")
                 .contains("Measured, changes of leaders: none since the nodes started")
-                .contains("no failover has cut off an acknowledged write")
+                .contains("no failover has lost an acknowledged write")
                 .doesNotContain("No reply");
     }
 

@@ -20,12 +20,12 @@ public final class Levels {
             case "eventual" -> ReadLevel.EVENTUAL;
             case "causal" -> ReadLevel.CAUSAL;
             case "one", "quorum", "all", "local_quorum" ->
-                throw new Refusal("ERR level '" + level + "' is for one operation on a table without leaders, as in"
-                        + " AT " + level + " GET key" + WAY_OUT);
+                throw new Refusal("ERR level '" + level + "' is for one operation on a leaderless table, as in" + " AT "
+                        + level + " GET key" + WAY_OUT);
             default ->
                 throw new Refusal(
                         "ERR level '" + level + "' (must be linearizable, causal or eventual); one, quorum and all are"
-                                + " for single operations on tables without leaders");
+                                + " for single operations on leaderless tables");
         };
     }
 

@@ -75,7 +75,7 @@ public record LeaderlessPlacements(int lastId, SortedMap<Integer, LeaderlessPlac
 
     LeaderlessPlacements added(String table, List<ReplicaSet> sets, Partitioning partitioning, Members members) {
         unless(of(table).isEmpty(), "table " + table + " has partitions already");
-        unless(lastId < PartitionId.RANGED_MIN - 1, "there were too many tables without leaders");
+        unless(lastId < PartitionId.RANGED_MIN - 1, "there were too many leaderless tables");
         unless(
                 sets.size() == partitioning.count(),
                 sets.size() + " replica sets for " + partitioning.count() + " partitions");

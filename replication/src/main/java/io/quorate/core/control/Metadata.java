@@ -87,7 +87,7 @@ public record Metadata(
         }
         unless(
                 change.levelNeeded() <= level || change instanceof Change.Raised,
-                "this change needs level " + change.levelNeeded() + ", but the cluster is at level " + level
+                "this change needs feature level " + change.levelNeeded() + ", but the cluster is at " + level
                         + ": upgrade all nodes first");
         return switch (change) {
             case Change.Formed formed -> formed(formed, rules);
@@ -165,13 +165,13 @@ public record Metadata(
         Description description = newcomer.description();
         unless(
                 description.level() >= level,
-                "node " + description.name() + " knows level " + description.level() + ", but the cluster is at level "
-                        + level + ": start it with a newer version");
+                "node " + description.name() + " knows feature level " + description.level()
+                        + ", but the cluster is at " + level + ": start it with a newer version");
     }
 
     private Metadata raised(int to) {
-        unless(to > level, "the cluster is at level " + level + " already");
-        unless(to <= members.level(), "a node knows only level " + members.level() + ": upgrade it first");
+        unless(to > level, "the cluster is at feature level " + level + " already");
+        unless(to <= members.level(), "a node knows only feature level " + members.level() + ": upgrade it first");
         return atLevel(index + 1, to);
     }
 
@@ -325,7 +325,8 @@ public record Metadata(
         if (awaited.isUsed()) needed = Math.max(needed, FeatureLevel.USERS);
         unless(
                 needed <= founders.level(),
-                "the data need level " + needed + ", and a node knows only " + founders.level() + ": upgrade it first");
+                "the data need feature level " + needed + ", and a node knows only " + founders.level()
+                        + ": upgrade it first");
         // No older program has been part of the cluster, so none has to be able to return.
         int known = founders.level() >= FeatureLevel.TRANSACTIONS
                 ? Math.min(founders.level(), FeatureLevel.SHARDS)
@@ -389,7 +390,7 @@ public record Metadata(
     private Metadata leaderlessPlaced(Change.LeaderlessPlaced placed) {
         unless(
                 tables.find(placed.table()).filter(TableEntry::needsNoLeaders).isPresent(),
-                "table " + placed.table() + " needs no partitions without leaders");
+                "table " + placed.table() + " needs no leaderless partitions");
         return with(leaderless.added(placed.table(), placed.replicas(), partitioning, members));
     }
 

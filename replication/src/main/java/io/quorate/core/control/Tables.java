@@ -203,7 +203,7 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
                 byName.values().stream().filter(TableEntry::needsNoLeaders).count();
         unless(
                 table.quorum().isEmpty() || leaderlessCount < LeaderlessPlacements.COUNT_MAX,
-                "there are " + LeaderlessPlacements.COUNT_MAX + " tables without leaders, which is as many as there can"
+                "there are " + LeaderlessPlacements.COUNT_MAX + " leaderless tables, which is as many as there can"
                         + " be: let several kinds of keys share one");
     }
 

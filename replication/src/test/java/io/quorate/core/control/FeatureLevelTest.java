@@ -64,7 +64,8 @@ class FeatureLevelTest {
         Metadata mixed = upgraded(cluster(0, 0, 0), 1, NEW);
         mixed = upgraded(mixed, 2, NEW);
         assertThat(raises(mixed, NEW)).isEmpty();
-        assertThat(refusal(mixed, new Change.Raised(NEW))).isEqualTo("a node knows only level 0: upgrade it first");
+        assertThat(refusal(mixed, new Change.Raised(NEW)))
+                .isEqualTo("a node knows only feature level 0: upgrade it first");
         Metadata all = upgraded(mixed, 3, NEW);
         assertThat(raises(all, NEW)).containsExactly(new Change.Raised(NEW));
         assertThat(raises(all, 0))
@@ -73,7 +74,8 @@ class FeatureLevelTest {
         Metadata raised = apply(all, new Change.Raised(NEW));
         assertThat(raised.level()).isEqualTo(NEW);
         assertThat(raises(raised, NEW)).isEmpty();
-        assertThat(refusal(raised, new Change.Raised(NEW))).isEqualTo("the cluster is at level " + NEW + " already");
+        assertThat(refusal(raised, new Change.Raised(NEW)))
+                .isEqualTo("the cluster is at feature level " + NEW + " already");
     }
 
     @Test
@@ -85,7 +87,7 @@ class FeatureLevelTest {
     @Test
     void aRaisedClusterRefusesOlderPrograms() {
         Metadata raised = apply(cluster(NEW, NEW), new Change.Raised(NEW));
-        String reason = " knows level 1, but the cluster is at level " + NEW + ": start it with a newer version";
+        String reason = " knows feature level 1, but the cluster is at " + NEW + ": start it with a newer version";
         assertThat(refusal(raised, new Change.Joined(newcomer(process(3), 1)))).isEqualTo("node n3" + reason);
         assertThat(refusal(raised, new Change.Started(newcomer(new ProcessId(node(2), 2), 1))))
                 .isEqualTo("node n2" + reason);

@@ -130,7 +130,7 @@ class UsersStoryTest {
         NodeCluster cluster = cluster(number -> number == 3 ? newest(3).at(0) : newest(number));
         assertThat(change(cluster, 1, adding("anna", "on")))
                 .isEqualTo(new Outcome.Refused(
-                        "users need level 3, and a node knows only level 0: upgrade all nodes first"));
+                        "users need feature level 3, and a node knows only 0: upgrade all nodes first"));
         cluster.restart(3, newest(3));
         cluster.runUntil(it -> it.isServing() && it.metadata(1).members().level() == FeatureLevel.NEWEST, LONG);
         assertThat(cluster.metadata(1).level()).isZero();

@@ -77,7 +77,7 @@ final class PeerAdmission {
         return new PeerRefusal(
                 PeerRefusal.Reason.VERSION,
                 other + " supports feature level " + other.level()
-                        + ", but this cluster requires level " + levelNeeded
+                        + ", but this cluster requires feature level " + levelNeeded
                         + " since all its nodes were upgraded: start it with the version of the others");
     }
 

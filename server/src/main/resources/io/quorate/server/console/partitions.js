@@ -77,7 +77,7 @@ function map(all, of) {
       words: `${part.partition}: ${format(value)} ${unit}, leader ${part.leader ?? 'none'}`,
     };
   });
-  const picture = of.leaderless ? ring(cells, count(all.length), 'partitions without leaders')
+  const picture = of.leaderless ? ring(cells, count(all.length), 'leaderless partitions')
     : of.ranged ? ranges(cells) : ring(cells, format(values.reduce((a, b) => a + b, 0)), unit);
   return h('div.heat', {},
     h('div', {}, picture, legend(`${format(highest)} ${unit}`, !of.leaderless)),

@@ -115,8 +115,8 @@ public final class TableCommands {
                 .flags(ADMIN, NO_MULTI)
                 .group("tables")
                 .since("0.1.0")
-                .complexity("O(N) where N is the number of writes that failovers have cut off")
-                .summary("Lists the writes of a table that a failover has cut off although they were, or may have been,"
+                .complexity("O(N) where N is the number of writes that failovers have lost")
+                .summary("Lists the writes of a table that a failover has lost although they were, or may have been,"
                         + " acknowledged, so that they can be repeated. Writes that were only on a lost disk are not"
                         + " known.")
                 .syntax("table")
@@ -157,7 +157,7 @@ public final class TableCommands {
                 .group("tables")
                 .since("0.1.0")
                 .complexity("O(N) where N is the number of writes that were thrown away")
-                .summary("Lists the writes that last write wins has thrown away in a table without leaders, although"
+                .summary("Lists the writes that last write wins has thrown away in a leaderless table, although"
                         + " the writer of the newer value did not know of them.")
                 .syntax("table")
                 .does(this::discarded);

@@ -430,7 +430,7 @@ final class Reading {
         return "its time is " + behindMillis + " ms behind the newest change"
                 + (aheadSeconds > 0
                         ? ", which lies " + aheadSeconds + " s in the future (see CLOCKS; if they are right, send NODE"
-                                + " REWIND to a node that has the alarm time.ahead)"
+                                + " REWIND to a node that has logged time.ahead)"
                         : " (see CLOCKS)");
     }
 }

@@ -154,7 +154,7 @@ final class Participant {
         boolean isFirst = read.grant().equals(Grant.NONE);
         // A cut waits in all partitions at once. So nobody who may hold something elsewhere waits behind it.
         if (known == null && leader.locks().isPausing())
-            throw Refusing.later("the partition pauses for a cut or a move");
+            throw Refusing.later("the partition pauses for a snapshot or a move");
         // Only before the first hold: a later step that waited would keep readers waiting, too.
         if (known == null && read.kind() == Hold.Kind.WRITE && partition.brake().isOn())
             throw Refusing.later("writes wait for a replica of the partition");

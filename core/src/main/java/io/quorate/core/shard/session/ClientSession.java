@@ -26,7 +26,7 @@ public final class ClientSession {
     private static final String LOST = "SESSIONLOST ";
 
     /// The reply to a request whose session names a position that the log has lost.
-    static final Reply CUT_OFF = Reply.error(LOST + "a failover has cut off writes that this session has made or"
+    static final Reply CUT_OFF = Reply.error(LOST + "a failover has lost writes that this session has made or"
             + " seen (ack=leader or durability=buffered): nothing was done; go on with a new token from SESSION");
 
     private static final String FOREIGN = LOST + "the token was made by another cluster or single node, or before the"

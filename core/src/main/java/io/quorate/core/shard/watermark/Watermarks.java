@@ -76,8 +76,8 @@ public final class Watermarks {
                         .flags(NOSCRIPT, NO_MULTI)
                         .group("tables")
                         .since("0.1.0")
-                        .complexity("O(N) where N is the number of partitions; without leaders, a comparison of the"
-                                + " replicas")
+                        .complexity("O(N) where N is the number of partitions; for a leaderless table, a comparison of"
+                                + " the replicas")
                         .summary("Returns the time up to which a table is complete: no write at or before it can"
                                 + " appear later. If the time stands still, also the partitions and nodes that it waits"
                                 + " for.")

@@ -117,7 +117,7 @@ public final class UserRequests {
         private @Nullable Outcome begin(EditQueue.Progress it, Metadata now) {
             if (now.index() == 0) return null;
             if (now.members().level() < FeatureLevel.USERS) {
-                return new Outcome.Refused("users need level " + FeatureLevel.USERS + ", and a node knows only level "
+                return new Outcome.Refused("users need feature level " + FeatureLevel.USERS + ", and a node knows only "
                         + now.members().level() + ": upgrade all nodes first");
             }
             return switch (edit.plan(now.users())) {
