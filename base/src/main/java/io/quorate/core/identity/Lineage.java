@@ -8,6 +8,9 @@ public final class Lineage {
     /// More epochs than a partition gets in thirty years with one failover a second.
     private static final long EPOCHS = 1_000_000_000;
 
+    /// An epoch that is later than all that are ever assigned, in any lineage.
+    public static final long END = EPOCHS * EPOCHS;
+
     private Lineage() {}
 
     /// The first epoch of the lineage after that of an epoch.

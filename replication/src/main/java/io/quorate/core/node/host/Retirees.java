@@ -2,6 +2,7 @@ package io.quorate.core.node.host;
 
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Placements;
+import io.quorate.core.identity.Lineage;
 import io.quorate.core.node.transport.NodeEnv;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -80,15 +81,16 @@ public final class Retirees {
     /// Drops this node's copies of partitions that no longer exist. Repeated even for empty copies, because a
     /// leader that does not know of the partition's end may still send something.
     ///
-    /// No epoch is assigned in such a partition any more. The replica's next own epoch is newer than all others,
-    /// and ends the reign if this node leads.
+    /// The metadata no longer names the partition's last epoch, and a node that does not know of the end may still
+    /// take it over. An emptied copy must not count towards that node's majority, so the copy promises
+    /// [Lineage#END]. That also ends the reign if this node leads.
     public void dropEnded(Placements placements) {
         searches.begin(env.monotonicNanos());
         retirees.keySet().removeIf(placements::hasEnded);
         replicas.forEachReplica((hosted, code) -> {
             var id = PartitionId.of(code);
             if (!placements.hasEnded(id) || isEmpty(hosted)) return;
-            retire(hosted, id, hosted.replica().promised() + 1);
+            retire(hosted, id, Lineage.END);
             searches.end();
         });
     }
