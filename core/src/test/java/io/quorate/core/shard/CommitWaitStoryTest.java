@@ -97,12 +97,35 @@ class CommitWaitStoryTest {
 
     /// Has node 2 measure a clock that is so far ahead of its own, give or take a millisecond.
     private void measure(long aheadMillis) {
+        measure(0, aheadMillis);
+    }
+
+    /// Has node 2 measure its own wall clock and another, each so far ahead of its time.
+    private void measure(long ownMillis, long otherMillis) {
+        List<PeerClocks.Span> clocks = List.of(clockAhead(ownMillis), clockAhead(otherMillis));
+        cluster.node(2).shard.commitWait().measureWith(() -> clocks);
+    }
+
+    private PeerClocks.Span clockAhead(long millis) {
         HandEnv env = cluster.node(2).env;
-        long micros = (env.wallMillis() + aheadMillis) * 1_000 - env.monotonicNanos() / 1_000;
-        cluster.node(2)
-                .shard
-                .commitWait()
-                .measureWith(() -> List.of(new PeerClocks.Span(micros - 1_000, micros + 1_000)));
+        long micros = (env.wallMillis() + millis) * 1_000 - env.monotonicNanos() / 1_000;
+        return new PeerClocks.Span(micros - 1_000, micros + 1_000);
+    }
+
+    /// A starting node takes its time from heartbeats, which may be late.
+    @Test
+    void rightClocksAreNotBlamedWhileTheTimeOfANodeIsBehindThem() {
+        measure(630, 625);
+        for (String write : List.of("SET b 1", "MSET a 1 b 1"))
+            assertThat(ask(1, write))
+                    .contains("TRYAGAIN", "nothing was written")
+                    .doesNotContain("MISCONF");
+        assertThat(ask(1, "EXISTS a b")).isEqualTo("0");
+
+        measure(630, 600);
+        assertThat(ask(1, "SET b 1")).contains("MISCONF");
+        measure(0, -5);
+        assertThat(ask(1, "SET b 1")).isEqualTo("OK");
     }
 
     @Test

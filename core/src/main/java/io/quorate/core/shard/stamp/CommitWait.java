@@ -30,6 +30,9 @@ public final class CommitWait {
     /// Delay before the clock is read again. It is short, because the clock may be set meanwhile.
     private static final long LOOK_MILLIS_MAX = 50;
 
+    private static final String TIME_IS_OFF =
+            "TRYAGAIN the leader has not yet set its time by the clocks, as after a start: nothing was written";
+
     private final ShardContext shard;
     private final ShardEnv env;
 
@@ -43,7 +46,7 @@ public final class CommitWait {
         env = shard.env();
     }
 
-    /// Sets the source of the measured clocks of a cluster.
+    /// Sets the source of the measured wall clocks of a cluster, with that of this node.
     public void measureWith(Supplier<List<PeerClocks.Span>> measured) {
         clocks = measured;
     }
@@ -83,6 +86,7 @@ public final class CommitWait {
         if (bound.isOff() || !shard.rules().hold(Rule.CONTRADICTED_BOUND_REFUSES)) return null;
         long apartMicros = leastDifferenceMicros(stamp);
         if (apartMicros <= bound.twice().micros()) return null;
+        if (agree(bound, stamp)) return TIME_IS_OFF;
         return "MISCONF clocks are at least " + Math.ceilDiv(apartMicros, MICROS_PER_MILLI)
                 + " ms apart, which contradicts commit-wait=" + bound.word()
                 + ": nothing was written (see CLOCKS, and set the clocks right; or TABLE ALTER commit-wait)";
@@ -106,6 +110,18 @@ public final class CommitWait {
                 difference = Math.max(difference, low - clock.highMicros());
         }
         return difference;
+    }
+
+    /// True if the measured clocks and a stamp may all be within the bound, whatever this node's time is.
+    private boolean agree(ClockBound bound, long stamp) {
+        long latest = (HybridTime.millis(stamp) - 1) * MICROS_PER_MILLI - env.monotonicNanos() / 1_000;
+        long earliest = PeerClocks.Span.UNBOUNDED;
+        for (PeerClocks.Span clock : clocks.get()) {
+            latest = Math.max(latest, clock.lowMicros());
+            earliest = Math.min(earliest, clock.highMicros());
+        }
+        return earliest != PeerClocks.Span.UNBOUNDED
+                && latest - earliest <= bound.twice().micros();
     }
 
     // ---- The wait ----
