@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /// Writes and transactions on a table with `commit-wait`. Checked:
 ///
 /// - With clocks within the bound, a reply comes only when every such clock has passed its stamp, a later write has a
-///   higher stamp, and none is refused for the clocks.
+///   higher stamp, and none is refused for the clocks. After the storm, none is refused for its leader's time.
 /// - No write is made while all nodes measure clocks that contradict the bound.
 public final class StampWorkload implements ClusterWorkload {
     public static final String WAITED = "a reply has waited for its stamp";
@@ -39,6 +39,7 @@ public final class StampWorkload implements ClusterWorkload {
     private final Callers callers;
     private final boolean areClocksRight;
     private long newestStamp;
+    private boolean isCalm;
 
     /// The last moment at which some shard had no proof against the bound.
     private long trustedNanos;
@@ -84,6 +85,8 @@ public final class StampWorkload implements ClusterWorkload {
                     if (text.contains("contradicts commit-wait")) {
                         run.count(REFUSED);
                         if (areClocksRight) run.violate("with right clocks, " + line + " is answered with " + text);
+                    } else if (text.contains("has not yet set its time")) {
+                        if (areClocksRight && isCalm) run.violate("at rest, " + line + " is answered with " + text);
                     } else if (text.contains("+OK") && stamp.find()) {
                         if (areClocksRight) checkStamp(line, Long.parseLong(stamp.group(1)), before);
                         else if (trustedNanos < beganNanos)
@@ -114,6 +117,7 @@ public final class StampWorkload implements ClusterWorkload {
     @Override
     public void check() {
         callers.awaitIdle();
+        isCalm = true;
         for (int i = 0; i < CALM_WRITES && run.nowNanos() < RIGHT_NANOS; i++) {
             write(callers.newClient());
             callers.awaitIdle();
