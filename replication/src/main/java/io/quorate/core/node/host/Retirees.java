@@ -78,8 +78,8 @@ public final class Retirees {
         return hosted.replica().isEmpty() && hosted.storedOffset() == 0;
     }
 
-    /// Drops this node's copies of partitions that no longer exist. Repeated even for empty copies, because a
-    /// leader that does not know of the partition's end may still send something.
+    /// Drops this node's copies of partitions that no longer exist. The search is repeated, because a leader
+    /// that does not know of the partition's end may fill a copy again.
     ///
     /// The metadata no longer names the partition's last epoch, and a node that does not know of the end may still
     /// take it over. An emptied copy must not count towards that node's majority, so the copy promises
