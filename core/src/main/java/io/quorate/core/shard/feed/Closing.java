@@ -124,7 +124,9 @@ final class Closing {
             end(due, why);
             return;
         }
-        partition.log().acknowledge(COMMITTED, 0, partition.rows().newestLsn(), held -> {
+        // The newest record may be a client's write, which only its own reply acknowledges. A closed time stays true
+        // under later leaders, so the reign needs no confirmation.
+        partition.log().acknowledge(COMMITTED.reading(false), partition.rows().newestLsn(), 0, held -> {
             if (held != null) closed = Math.max(closed, time);
             env.schedule(0, () -> end(due, held == null ? "its leader hears no majority" : why));
         });

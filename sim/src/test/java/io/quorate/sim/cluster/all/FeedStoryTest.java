@@ -165,6 +165,22 @@ class FeedStoryTest {
     }
 
     @Test
+    void aReaderDoesNotAcknowledgeAWriteThatWaitsForAllReplicas() {
+        Story story = story(Rules.ALL, "changes=1h ack=all");
+        String cursor = now(story);
+        story.node(3).kill();
+        story.pass(10);
+        StoryClient writer = client(story, 1);
+        client(story, 2).send("CHANGES default " + cursor + " BLOCK 5000");
+        story.passNanos(500 * MILLI);
+        writer.send("SET a 1");
+        story.passNanos(500 * MILLI);
+        assertThat(story.run.violation()).isEmpty();
+        assertThat(fields(story, cursor, "key")).containsExactly("a");
+        assertThat(writer.replies).isEmpty();
+    }
+
+    @Test
     void theBoundOfBytesDeletesOldEventsAndStopsNoWriter() {
         Story story = story(Rules.ALL, "changes=1h changes-bytes=64kib");
         String cursor = now(story);
