@@ -1,6 +1,7 @@
 package io.quorate.core.store;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /// The port to the memory of the row cache. The cache takes blocks as it grows, and returns some when the node needs
 /// the memory for other work.
@@ -26,6 +27,12 @@ public interface CacheBlocks {
 
     /// Frees a block. It must not be used afterwards.
     void giveBack(ByteBuffer block);
+
+    /// Loads bytes of blocks into the processor's cache, so that the waits for memory overlap. Only a hint.
+    ///
+    /// @param blocks at least one, all of the same size, which is a power of two
+    /// @param positions of the bytes, counted from the start of the first block; overwritten
+    default void prefetch(List<ByteBuffer> blocks, long[] positions, int count) {}
 
     /// Memory that the cache may still take, bytes; negative if it has to return some. A call may take some
     /// microseconds.

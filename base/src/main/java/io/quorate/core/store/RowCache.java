@@ -25,6 +25,10 @@ final class RowCache {
     /// The last-level cache of a usual server's processor.
     static final long PROCESSOR_CACHE_BYTES = 32L << 20;
 
+    /// Bytes of rows above which [#prefetch] saves more time than it takes. Few rows stay in the last-level cache,
+    /// because the objects of requests pass through it as well.
+    static final long PREFETCH_BYTES_MIN = 4L << 20;
+
     /// Largest chunk. A single row may fill a chunk.
     private static final int CHUNK_BYTES_MAX = 4 << 20;
     /// Smallest chunk, unless the cache would have fewer than [#CHUNKS_MIN].
@@ -60,6 +64,8 @@ final class RowCache {
 
     /// A line of the processor's cache.
     private static final int LINE_BYTES = 64;
+    /// Lines that are loaded ahead for a row, whose size is not known yet.
+    private static final int PREFETCHED_LINES = 3;
 
     private final CacheBlocks blocks;
     private final RowIndex index;
@@ -90,9 +96,8 @@ final class RowCache {
     private long bytes;
     private long copiedBytes;
 
-    /// Keeps the compiler from removing the loads of [#prefetch].
-    @SuppressWarnings("UnusedVariable")
-    private int prefetchedSum;
+    /// Working memory of [#prefetch].
+    private long[] positions = {};
 
     /// Size of the largest recent value.
     private long largestBytes;
@@ -133,21 +138,19 @@ final class RowCache {
     /// @param hashes the hash codes of their keys; overwritten
     void prefetch(int partition, int[] hashes, int count) {
         if (index.count() == 0) return;
-        int sum = 0;
+        if (positions.length < PREFETCHED_LINES * count) positions = new long[PREFETCHED_LINES * count];
+        for (int i = 0; i < count; i++) hashes[i] += partition * PARTITION_FACTOR;
+        index.prefetch(hashes, count, positions);
+
+        long lastPosition = (long) chunks.size() * chunkBytes - 1;
+        int lineCount = 0;
         for (int i = 0; i < count; i++) {
-            hashes[i] += partition * PARTITION_FACTOR;
-            sum += index.place(index.first(hashes[i]));
+            int place = index.likelyPlace(hashes[i]);
+            if (place == RowIndex.NONE) continue;
+            for (int line = 0; line < PREFETCHED_LINES; line++)
+                positions[lineCount++] = Math.min((long) place * CachedRow.UNIT + line * LINE_BYTES, lastPosition);
         }
-        for (int i = 0; i < count; i++) hashes[i] = index.likelyPlace(hashes[i]);
-        for (int i = 0; i < count; i++) {
-            if (hashes[i] == RowIndex.NONE) continue;
-            ByteBuffer chunk = chunks.get(chunkOf(hashes[i]));
-            int offset = offsetOf(hashes[i]);
-            sum += chunk.get(offset)
-                    + chunk.get(offset + LINE_BYTES & chunkBytes - 1)
-                    + chunk.get(offset + 2 * LINE_BYTES & chunkBytes - 1);
-        }
-        prefetchedSum += sum;
+        blocks.prefetch(chunks, positions, lineCount);
     }
 
     /// The version of a row, with a copy of its value; null if the row is not cached.

@@ -108,6 +108,15 @@ final class RowIndex {
         return (int) at(slot) - 1;
     }
 
+    /// Loads the slots at which the searches for some hashes begin: see [CacheBlocks#prefetch]. The table must not be
+    /// empty.
+    ///
+    /// @param positions working memory, with room for one number for each hash
+    void prefetch(int[] hashes, int hashCount, long[] positions) {
+        for (int i = 0; i < hashCount; i++) positions[i] = (long) first(hashes[i]) * Long.BYTES;
+        source.prefetch(blocks, positions, hashCount);
+    }
+
     /// The place of the first row with a hash; [#NONE] if there is none. The table must not be empty.
     int likelyPlace(int hash) {
         int slot = first(hash);

@@ -131,9 +131,14 @@ public final class Rows {
         if (!cache.has(partition, key) && overlay.get(key) == null) store.expect(partition, key);
     }
 
-    /// True if so many rows are cached that a lookup mostly waits for memory.
-    public boolean exceedProcessorCache() {
+    /// True if more rows are cached than a processor's cache could hold.
+    boolean exceedProcessorCache() {
         return cache.bytes() > RowCache.PROCESSOR_CACHE_BYTES;
+    }
+
+    /// True if so many rows are cached that a lookup mostly waits for memory.
+    public boolean gainFromPrefetch() {
+        return cache.bytes() > RowCache.PREFETCH_BYTES_MIN;
     }
 
     /// Loads the cached ones of some rows into the processor's cache, all at once: see [RowCache#prefetch].

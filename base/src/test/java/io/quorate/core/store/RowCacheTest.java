@@ -21,6 +21,8 @@ class RowCacheTest {
         private long bytes;
         private long bytesMax = Long.MAX_VALUE;
         private int lookCount;
+        /// The bytes that the last prefetch has loaded.
+        private byte[] prefetched = {};
 
         @Override
         public ByteBuffer take(int size) {
@@ -34,6 +36,14 @@ class RowCacheTest {
         public void giveBack(ByteBuffer block) {
             bytes -= block.capacity();
             block.limit(0);
+        }
+
+        @Override
+        public void prefetch(List<ByteBuffer> blocks, long[] positions, int count) {
+            int size = blocks.getFirst().capacity();
+            prefetched = new byte[count];
+            for (int i = 0; i < count; i++)
+                prefetched[i] = blocks.get((int) (positions[i] / size)).get((int) (positions[i] % size));
         }
 
         @Override
@@ -312,6 +322,25 @@ class RowCacheTest {
             plain.put(3, version);
             prefetching.put(3, version);
         }
+    }
+
+    @Test
+    void aPrefetchLoadsThreeLinesOfEachCachedRow() {
+        var blocks = new Blocks();
+        var cache = new RowCache(1 << 20, blocks);
+        for (int i = 0; i < 1_000; i++) cache.put(3, version(i, 200, i));
+
+        cache.prefetch(
+                3,
+                IntStream.of(7, 5_000, 900)
+                        .map(number -> key(number).hashCode())
+                        .toArray(),
+                3);
+
+        // The first line of a row begins with its header; its value is filled with its sequence number.
+        assertThat(blocks.prefetched).hasSize(6);
+        assertThat(Arrays.copyOfRange(blocks.prefetched, 1, 3)).containsOnly(7);
+        assertThat(Arrays.copyOfRange(blocks.prefetched, 4, 6)).containsOnly((byte) 900);
     }
 
     /// Everything that a version holds, in a form that compares by value.

@@ -268,7 +268,7 @@ public final class Shard {
 
     /// True if [#expect] saves more time than it takes.
     public boolean gainsFromHints() {
-        return partitions.isAlone() && partitions.all().iterator().next().rows().exceedProcessorCache();
+        return partitions.isAlone() && partitions.all().iterator().next().rows().gainFromPrefetch();
     }
 
     /// Prepares a single node for requests that a client has sent behind the present one. Only a hint.

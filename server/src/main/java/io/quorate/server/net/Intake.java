@@ -95,11 +95,11 @@ final class Intake {
                 keyByKey.onRequest(request, counted == 0 && isAnswered());
                 throttle.spend(1, input.consumed() - counted);
                 counted = input.consumed();
+                if (input.hasMore() && takenCount++ % PipelineKeys.REQUESTS_MAX == 0 && shard.gainsFromHints())
+                    clients.pipelineKeys().announce(request, input, connection.database(), shard);
                 take(request);
                 throttle.took(connection.busyCount());
                 if (!input.hasMore() || !mayGoOn() || !throttle.lets()) break;
-                if (takenCount++ % PipelineKeys.REQUESTS_MAX == 0 && shard.gainsFromHints())
-                    clients.pipelineKeys().announce(input, connection.database(), shard);
             }
             throttle.spend(0, input.consumed() - counted);
             bytes.skipBytes(input.consumed());

@@ -10,15 +10,19 @@ final class PipelineKeys implements Input.Words {
     /// Requests that are announced together. Their rows must stay in the processor's cache until they are used.
     static final int REQUESTS_MAX = 32;
 
+    /// A longer argument is hardly a key, and hashing it would take longer than a wait for memory.
+    private static final int KEY_BYTES_MAX = 1_024;
+
     private final int[] hashes = new int[REQUESTS_MAX];
     private int count;
     private int database;
 
-    /// Announces the requests from the input's position on.
-    void announce(Input input, int itsDatabase, Shard shard) {
+    /// Announces a request that was just read, and those from the input's position on.
+    void announce(byte[][] first, Input input, int itsDatabase, Shard shard) {
         count = 0;
         database = itsDatabase;
-        input.peek(REQUESTS_MAX, this);
+        if (first.length > 1 && first[1].length <= KEY_BYTES_MAX) show(first[1], 0, first[1].length);
+        input.peek(REQUESTS_MAX - 1, this);
         if (count > 1) shard.expect(hashes, count);
     }
 
