@@ -97,12 +97,18 @@ final class LastUses {
     /// The slot of a key; else a free one of its set, or the oldest.
     private int slotOf(int key) {
         int first = setOf(key);
+        int matchBits = 0;
+        for (int i = 0; i < SET_SLOTS; i++) matchBits |= oneIfEqual((int) slots[first + i], key) << i;
+        if (matchBits != 0) return first + Integer.numberOfTrailingZeros(matchBits);
+
         int oldest = first;
-        for (int slot = first; slot < first + SET_SLOTS; slot++) {
-            if ((int) slots[slot] == key) return slot;
-            if (slots[slot] < slots[oldest]) oldest = slot;
-        }
+        for (int slot = first + 1; slot < first + SET_SLOTS; slot++) if (slots[slot] < slots[oldest]) oldest = slot;
         return oldest;
+    }
+
+    /// Compares without a branch, which the processor would mispredict in nearly every search of a set.
+    private static int oneIfEqual(int one, int other) {
+        return Integer.numberOfLeadingZeros(one ^ other) / Integer.SIZE;
     }
 
     /// Divides each set in two, which loses no use.
