@@ -25,8 +25,8 @@ final class RowCache {
     /// The last-level cache of a usual server's processor.
     static final long PROCESSOR_CACHE_BYTES = 32L << 20;
 
-    /// Bytes of rows above which [#prefetch] saves more time than it takes. Few rows stay in the last-level cache,
-    /// because the objects of requests pass through it as well.
+    /// Bytes of rows above which [#prefetch] saves more time than it takes. This is far below the size of the
+    /// last-level cache, because the objects of requests push rows out of it.
     static final long PREFETCH_BYTES_MIN = 4L << 20;
 
     /// Largest chunk. A single row may fill a chunk.

@@ -21,8 +21,8 @@ class RowCacheTest {
         private long bytes;
         private long bytesMax = Long.MAX_VALUE;
         private int lookCount;
-        /// The bytes that the last prefetch has loaded.
-        private byte[] prefetched = {};
+        /// The bytes that each prefetch has loaded.
+        private final List<byte[]> prefetched = new ArrayList<>();
 
         @Override
         public ByteBuffer take(int size) {
@@ -41,9 +41,10 @@ class RowCacheTest {
         @Override
         public void prefetch(List<ByteBuffer> blocks, long[] positions, int count) {
             int size = blocks.getFirst().capacity();
-            prefetched = new byte[count];
+            byte[] loaded = new byte[count];
             for (int i = 0; i < count; i++)
-                prefetched[i] = blocks.get((int) (positions[i] / size)).get((int) (positions[i] % size));
+                loaded[i] = blocks.get((int) (positions[i] / size)).get((int) (positions[i] % size));
+            prefetched.add(loaded);
         }
 
         @Override
@@ -96,6 +97,9 @@ class RowCacheTest {
                 blocks.bytesMax = random.nextInt(100_000);
                 cache.fit();
             }
+            if (i % 1_000 <= 1)
+                cache.prefetch(
+                        0, IntStream.range(0, 99).map(n -> key(n).hashCode()).toArray(), 99);
             if (i == 50_000) {
                 cache.clear();
                 newest.clear();
@@ -325,7 +329,7 @@ class RowCacheTest {
     }
 
     @Test
-    void aPrefetchLoadsThreeLinesOfEachCachedRow() {
+    void aPrefetchLoadsTheSlotsAndThenThreeLinesOfEachCachedRow() {
         var blocks = new Blocks();
         var cache = new RowCache(1 << 20, blocks);
         for (int i = 0; i < 1_000; i++) cache.put(3, version(i, 200, i));
@@ -337,10 +341,14 @@ class RowCacheTest {
                         .toArray(),
                 3);
 
-        // The first line of a row begins with its header; its value is filled with its sequence number.
-        assertThat(blocks.prefetched).hasSize(6);
-        assertThat(Arrays.copyOfRange(blocks.prefetched, 1, 3)).containsOnly(7);
-        assertThat(Arrays.copyOfRange(blocks.prefetched, 4, 6)).containsOnly((byte) 900);
+        // A slot begins with its row's place plus one. A row begins with its header, and its value repeats its number.
+        int rowUnits = (int) CachedRow.sizeOf(version(7, 200, 7)) / CachedRow.UNIT;
+        byte[] slots = blocks.prefetched.getFirst();
+        assertThat(slots).startsWith(7 * rowUnits + 1).hasSize(3);
+        byte[] lines = blocks.prefetched.getLast();
+        assertThat(lines).hasSize(6);
+        assertThat(Arrays.copyOfRange(lines, 1, 3)).containsOnly(7);
+        assertThat(Arrays.copyOfRange(lines, 4, 6)).containsOnly((byte) 900);
     }
 
     /// Everything that a version holds, in a form that compares by value.

@@ -271,7 +271,7 @@ public final class Shard {
         return partitions.isAlone() && partitions.all().iterator().next().rows().gainFromPrefetch();
     }
 
-    /// Prepares a single node for requests that a client has sent behind the present one. Only a hint.
+    /// Prepares a single node for a pipeline's next requests. Only a hint.
     ///
     /// @param hashes [Key#hashOfHead] of their first arguments, which are mostly keys; overwritten
     public void expect(int[] hashes, int count) {

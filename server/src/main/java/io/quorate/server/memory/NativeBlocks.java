@@ -63,8 +63,9 @@ public final class NativeBlocks implements CacheBlocks, AutoCloseable {
         arena.close();
     }
 
-    /// The processor has only some dozens of loads under way, and a read of a buffer takes ten for its checks. So one
-    /// loop makes all checks, and a second one does nothing but wait for memory.
+    /// The processor has only some dozens of loads under way, and the checks for one read of a buffer take about
+    /// ten loads. So one loop makes all checks, and a second one does nothing but wait for memory. No block is
+    /// freed between the two, because only this thread frees blocks while it runs.
     @Override
     public void prefetch(List<ByteBuffer> blocks, long[] positions, int count) {
         int offsetBits = Integer.numberOfTrailingZeros(blocks.getFirst().capacity());
@@ -82,7 +83,7 @@ public final class NativeBlocks implements CacheBlocks, AutoCloseable {
     private static long addressOf(ByteBuffer block, long offset) {
         MemorySegment memory = MemorySegment.ofBuffer(block);
         if (!memory.isNative() || !memory.scope().isAlive())
-            throw new IllegalArgumentException("a block that was not taken here, or was given back");
+            throw new IllegalArgumentException("a block on the heap, or one that was given back");
         return memory.address() + Objects.checkIndex(offset, memory.byteSize());
     }
 

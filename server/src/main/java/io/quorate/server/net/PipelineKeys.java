@@ -21,13 +21,13 @@ final class PipelineKeys implements Input.Words {
     void announce(byte[][] first, Input input, int itsDatabase, Shard shard) {
         count = 0;
         database = itsDatabase;
-        if (first.length > 1 && first[1].length <= KEY_BYTES_MAX) show(first[1], 0, first[1].length);
+        if (first.length > 1) show(first[1], 0, first[1].length);
         input.peek(REQUESTS_MAX - 1, this);
         if (count > 1) shard.expect(hashes, count);
     }
 
     @Override
     public void show(byte[] bytes, int from, int to) {
-        hashes[count++] = Key.hashOfHead(database, bytes, from, to);
+        if (to - from <= KEY_BYTES_MAX) hashes[count++] = Key.hashOfHead(database, bytes, from, to);
     }
 }

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
@@ -82,6 +83,34 @@ class PipelinesTest {
         assertThat(writeAndReadBack("k", 250)).isEqualTo(repliesFor(250));
         try (Stream<Path> left = Files.list(folder.resolve("overflow"))) {
             assertThat(left).as("files left").isEmpty();
+        }
+    }
+
+    /// With 10 MB of rows, a single node loads those of a pipeline ahead.
+    @Test
+    void anyRequestMayBeginAPipelineWhoseRowsAreLoadedAhead() throws Exception {
+        start();
+        for (int i = 0; i < 100; i++) writeAndReadBack("large" + i, 1);
+        String get = "*2\r\n$3\r\nGET\r\n$%d\r\n%s\r\n";
+        String longKey = "k".repeat(2_000);
+        Map<String, String> firsts = Map.of(
+                "PING\r\n",
+                "+PONG\r\n",
+                "SELECT 0\r\n",
+                "+OK\r\n",
+                "STRLEN large7\r\n",
+                ":" + VALUE_BYTES + "\r\n",
+                get.formatted(0, ""),
+                "$-1\r\n",
+                get.formatted(longKey.length(), longKey),
+                "$-1\r\n");
+        String rest = "*2\r\n$6\r\nEXISTS\r\n$6\r\nlarge1\r\n" + get.formatted(6, "absent");
+        for (Map.Entry<String, String> first : firsts.entrySet()) {
+            try (var socket = new Socket(InetAddress.getLoopbackAddress(), node.port())) {
+                socket.getOutputStream().write(bytes(first.getKey() + rest.repeat(40) + "QUIT\r\n"));
+                assertThat(new String(socket.getInputStream().readAllBytes(), ISO_8859_1))
+                        .isEqualTo(first.getValue() + ":1\r\n$-1\r\n".repeat(40) + "+OK\r\n");
+            }
         }
     }
 

@@ -68,7 +68,7 @@ final class LastUses {
     }
 
     private void enterRecent() {
-        // The search of a set branches on what it loads, which keeps the next load from starting. This loop does not.
+        // The second loop does so much for each key that only a few of its loads would be under way at once.
         long sum = 0;
         for (int i = 0; i < recentCount; i++) {
             int first = setOf(recent[i]);
