@@ -63,7 +63,7 @@ final class RowCache {
     private static final int PARTITION_FACTOR = 0x9E3779B9;
 
     /// A line of the processor's cache.
-    private static final int LINE_BYTES = 64;
+    private static final long LINE_BYTES = 64;
     /// Lines that are loaded ahead for a row, whose size is not known yet.
     private static final int PREFETCHED_LINES = 3;
 
