@@ -162,6 +162,7 @@ public final class BlockingRequests implements PartitionObserver {
     public void waits(Request request, @Nullable WaitReason reason) {
         KeyWaits.Wait wait = BlockingState.waitOf(request);
         if (wait != null && reason == null) {
+            remote.endCheck(wait);
             keyWaits.leave(request);
             turns.waits.leave(wait);
         } else if (wait != null) {
@@ -209,7 +210,7 @@ public final class BlockingRequests implements PartitionObserver {
     /// Wakes requests that no write would wake: because another node leads, or has led meanwhile, or because tables
     /// have changed.
     public void tick() {
-        checks.overdue().forEach(remote::checked);
+        checks.overdue().forEach(remote::overdue);
         keyWaits.mayHaveData(keyWaits.outdated(shard.partitions().version())).forEach(this::runAgain);
         keyWaits.mayHaveData(remote.backInReach()).forEach(this::runAgain);
         poll();

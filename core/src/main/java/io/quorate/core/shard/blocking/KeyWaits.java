@@ -290,6 +290,14 @@ public final class KeyWaits {
         goOnBehind(wait);
     }
 
+    /// As [#stepAside], for a request whose run goes on.
+    void stepAsideRunning(Wait wait) {
+        for (Line line : wait.lines) if (wait.equals(line.last)) line.last = null;
+        leaveLines(wait);
+        wait.heldUp.forEach(this::enqueue);
+        wait.heldUp.clear();
+    }
+
     /// Returns a request to its lines, if it has left them.
     void stepBack(Wait wait) {
         if (!wait.lines.isEmpty()) return;
@@ -312,10 +320,7 @@ public final class KeyWaits {
         }
         for (Wait wait : group.waits.values()) {
             if (stalled.isEmpty() || !stalled.contains(wait.rows())) continue;
-            for (Line line : wait.lines) if (wait.equals(line.last)) line.last = null;
-            leaveLines(wait);
-            wait.heldUp.forEach(this::enqueue);
-            wait.heldUp.clear();
+            stepAsideRunning(wait);
             passed.add(wait);
         }
     }

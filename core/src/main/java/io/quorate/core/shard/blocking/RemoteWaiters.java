@@ -79,6 +79,7 @@ public final class RemoteWaiters {
         request.releaseRows();
         long now = shard.env().monotonicNanos();
         KeyWaits.Wait wait = keyWaits.await(request, blocked, now);
+        endCheck(wait);
         promiseOf(connection).wait = wait;
         shard.scheduler().unpark(connection);
         shard.scheduler().wakeSoon(keyWaits.released());
@@ -130,6 +131,11 @@ public final class RemoteWaiters {
     private void endPromise(KeyWaits.Wait wait) {
         promiseOf(wait.connection()).wait = null;
         passedOver.remove(wait);
+        endCheck(wait);
+    }
+
+    /// Lets the requests go on that wait for the check of a client, if there is one.
+    void endCheck(KeyWaits.Wait wait) {
         if (checks.end(wait)) shard.env().schedule(0, () -> keyWaits.serve(blocking::runReady));
     }
 
@@ -163,9 +169,15 @@ public final class RemoteWaiters {
         return true;
     }
 
-    /// Continues a request whose client's node has answered, or has not answered in time.
-    void checked(KeyWaits.Wait wait) {
-        if (!checks.end(wait)) return;
+    /// Lets others go on, because the node of a request's client has not answered in time.
+    void overdue(KeyWaits.Wait wait) {
+        if (isPromised(wait)) checked(wait);
+        else if (checks.end(wait)) stepAside(wait);
+    }
+
+    /// Continues a promised request. One that was sent again meanwhile waits for the answer to its own question.
+    private void checked(KeyWaits.Wait wait) {
+        if (!isPromised(wait) || !checks.end(wait)) return;
         keyWaits.serve(() -> {
             blocking.runAgain(wait);
             blocking.runReady();
@@ -185,17 +197,25 @@ public final class RemoteWaiters {
         if (state.isPresenceAsked) return CONTINUE;
         state.isPresenceAsked = true;
         Runnable answered = () -> {
-            if (state.keyWait != null) keyWaits.stepBack(state.keyWait);
+            if (state.keyWait != null) {
+                if (!isPromised(state.keyWait)) endCheck(state.keyWait);
+                keyWaits.stepBack(state.keyWait);
+            }
             shard.scheduler().wake(request, null);
         };
         if (request.connection().client().isPresent(keyWaits.nextMoment(), answered)) return CONTINUE;
         KeyWaits.Wait wait = state.keyWait;
-        if (wait != null) { // sent again: the line must not wait for a node that may stay silent
-            keyWaits.stepAside(wait);
-            wait.runs();
-            shard.env().schedule(0, blocking::serveKeys);
+        if (wait != null) { // sent again: its client has been waiting, so the data are not for others
+            if (PassedOver.mayRun(wait)) checks.begin(wait);
+            else stepAside(wait);
         }
         return new Verdict.Wait(WaitReason.CLIENT);
+    }
+
+    /// Takes a request that was sent again out of its lines until its node answers, which may never happen.
+    private void stepAside(KeyWaits.Wait wait) {
+        keyWaits.stepAsideRunning(wait);
+        shard.env().schedule(0, () -> keyWaits.serve(blocking::runReady));
     }
 
     private static boolean takesData(Request request, Execution execution, Reply reply) {

@@ -1,0 +1,110 @@
+package io.quorate.core.shard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.command.Reply;
+import io.quorate.core.identity.User;
+import io.quorate.core.shard.request.Client;
+import io.quorate.core.shard.request.Connection;
+import io.quorate.core.shard.request.Ticket;
+import java.util.ArrayDeque;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Another node sends a waiting pop again, as after a change of the tables, just when its element has come.
+class RepeatedPopTest {
+    /// A client of another node, which answers the questions for its presence when the test says so.
+    private static final class Remote implements Client {
+        private final Talker talker = new Talker();
+        private final ArrayDeque<Runnable> questions = new ArrayDeque<>();
+        private boolean isInReach = true;
+        private int waitCount;
+
+        @Override
+        public void reply(Reply reply) {
+            if (reply instanceof Reply.Blocked) waitCount++;
+            else talker.reply(reply);
+        }
+
+        @Override
+        public boolean isPresent(long moment, Runnable then) {
+            questions.add(then);
+            return false;
+        }
+
+        @Override
+        public boolean isInReach() {
+            return isInReach;
+        }
+
+        @Override
+        public User user() {
+            return User.DEFAULT;
+        }
+    }
+
+    private final Node node = Node.serving();
+    private final Remote remote = new Remote();
+    private final Connection connection = node.shard.connect(remote, Connection.Kind.REMOTE);
+    private final Node.Session laterWaiter = node.connect();
+    private final Node.Session reader = node.connect();
+
+    @BeforeEach
+    void repeatThePopWhileItsNodeIsAsked() {
+        var ticket = new Ticket(new byte[] {1}, 1, 1);
+        node.shard.receive(connection, ticket.on(Talker.words("BLPOP list 0")));
+        laterWaiter.say("BLPOP list 0");
+        node.settle();
+        node.connect().say("RPUSH list a");
+        reader.say("LLEN list");
+        node.shard.receive(connection, ticket.again().on(Talker.words("BLPOP list 0")));
+        node.settle();
+        assertThat(remote.questions).hasSize(2);
+    }
+
+    private void answerQuestion() {
+        remote.questions.remove().run();
+        node.settle();
+    }
+
+    @Test
+    void nobodyElseSeesOrTakesTheElement() {
+        Node.Session newcomer = node.connect().say("LPOP list");
+        answerQuestion();
+        assertThat(List.of(remote.talker.heard, laterWaiter.heard(), reader.heard(), newcomer.heard()))
+                .allMatch(List::isEmpty);
+
+        answerQuestion();
+        assertThat(remote.talker.heard).containsExactly("[list, a]");
+        assertThat(laterWaiter.heard()).isEmpty();
+        assertThat(reader.heard()).containsExactly("0");
+        assertThat(newcomer.heard()).containsExactly("nil");
+    }
+
+    @Test
+    void aSilentNodeIsPassedOverAndKeepsItsPlace() {
+        remote.isInReach = false;
+        node.rest();
+        assertThat(laterWaiter.heard()).containsExactly("[list, a]");
+        assertThat(reader.heard()).containsExactly("0");
+
+        laterWaiter.say("BLPOP list 0");
+        remote.isInReach = true;
+        answerQuestion();
+        answerQuestion();
+        assertThat(remote.waitCount).isEqualTo(2);
+        node.given("RPUSH list b");
+        assertThat(remote.questions).hasSize(1);
+        assertThat(laterWaiter.heard()).hasSize(1);
+    }
+
+    @Test
+    void othersGoOnAtOnceWhenTheClientLeaves() {
+        node.shard.disconnect(connection);
+        node.settle();
+        assertThat(laterWaiter.heard()).containsExactly("[list, a]");
+        assertThat(reader.heard()).containsExactly("0");
+        assertThat(remote.talker.heard).isEmpty();
+    }
+}
