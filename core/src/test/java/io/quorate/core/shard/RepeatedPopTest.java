@@ -7,6 +7,8 @@ import io.quorate.core.identity.User;
 import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Ticket;
+import io.quorate.core.table.Definition;
+import io.quorate.core.table.TableOptions;
 import java.util.ArrayDeque;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +21,9 @@ class RepeatedPopTest {
         private final Talker talker = new Talker();
         private final ArrayDeque<Runnable> questions = new ArrayDeque<>();
         private boolean isInReach = true;
+        /// True once no further question is needed.
+        private boolean isConfirmed;
+
         private int waitCount;
 
         @Override
@@ -29,8 +34,8 @@ class RepeatedPopTest {
 
         @Override
         public boolean isPresent(long moment, Runnable then) {
-            questions.add(then);
-            return false;
+            if (!isConfirmed) questions.add(then);
+            return isConfirmed;
         }
 
         @Override
@@ -97,6 +102,85 @@ class RepeatedPopTest {
         node.given("RPUSH list b");
         assertThat(remote.questions).hasSize(1);
         assertThat(laterWaiter.heard()).hasSize(1);
+    }
+
+    @Test
+    void aNodeThatIsOutOfReachAlreadyHoldsNobodyUp() {
+        answerQuestion();
+        answerQuestion();
+        laterWaiter.leave();
+        var ticket = new Ticket(new byte[] {1}, 2, 1);
+        node.shard.receive(connection, ticket.on(Talker.words("BLPOP list 0")));
+        node.given("RPUSH list b");
+        remote.isInReach = false;
+        node.shard.receive(connection, ticket.again().on(Talker.words("BLPOP list 0")));
+        Node.Session newcomer = node.connect().say("LPOP list");
+        node.settle();
+        assertThat(newcomer.heard()).containsExactly("b");
+    }
+
+    private void changeTables() {
+        node.tables.define(new Definition.Created(TableOptions.created("t", List.of())), _ -> {});
+    }
+
+    @Test
+    void aChangeOfTheTablesLetsNoLaterWaiterOvertake() {
+        changeTables();
+        node.rest();
+        assertThat(laterWaiter.heard()).isEmpty();
+
+        answerQuestion();
+        answerQuestion();
+        node.rest();
+        assertThat(remote.talker.heard).containsExactly("[list, a]");
+        assertThat(laterWaiter.heard()).isEmpty();
+        node.given("RPUSH list b");
+        assertThat(laterWaiter.heard()).containsExactly("[list, b]");
+    }
+
+    @Test
+    void aLaterRepeatedPopDoesNotOvertakeThoughItsNodeAnswersFirst() {
+        var early = new Remote();
+        var late = new Remote();
+        var ticket = new Ticket(new byte[] {2}, 1, 1);
+        Connection itsConnection = node.shard.connect(late, Connection.Kind.REMOTE);
+        byte[][] pop = Talker.words("BLPOP other 0");
+        node.shard.receive(node.shard.connect(early, Connection.Kind.REMOTE), new Ticket(new byte[] {3}, 1, 1).on(pop));
+        node.shard.receive(itsConnection, ticket.on(pop));
+        node.given("RPUSH other a");
+        node.shard.receive(itsConnection, ticket.again().on(pop));
+        late.questions.remove().run();
+        node.settle();
+        assertThat(late.talker.heard).isEmpty();
+
+        early.isConfirmed = true;
+        early.questions.remove().run();
+        late.questions.remove().run();
+        node.settle();
+        assertThat(early.talker.heard).containsExactly("[other, a]");
+        assertThat(late.talker.heard).isEmpty();
+        assertThat(late.waitCount).isEqualTo(2);
+    }
+
+    @Test
+    void aWaiterThatIsServedWhileTheTablesChangeIsAskedOnce() {
+        var first = new Remote();
+        var last = new Remote();
+        byte[][] pop = Talker.words("BLPOP other 0");
+        var ticket = new Ticket(new byte[] {2}, 1, 1);
+        Connection firstConnection = node.shard.connect(first, Connection.Kind.REMOTE);
+        node.shard.receive(firstConnection, ticket.on(pop));
+        Node.Session local = node.connect().say("BLPOP other 0");
+        node.shard.receive(node.shard.connect(last, Connection.Kind.REMOTE), new Ticket(new byte[] {3}, 1, 1).on(pop));
+        node.given("RPUSH other a b");
+        node.shard.receive(firstConnection, ticket.again().on(pop));
+        changeTables();
+        node.settle();
+        first.isInReach = false;
+        node.rest();
+
+        assertThat(local.heard()).containsExactly("[other, a]");
+        assertThat(last.questions).hasSize(1);
     }
 
     @Test

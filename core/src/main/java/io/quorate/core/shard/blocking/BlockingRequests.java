@@ -22,8 +22,10 @@ import io.quorate.core.shard.request.WaitReason;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Commands that wait for data in their keys, such as `BLPOP`: serves them in order, and ends them in time.
@@ -45,6 +47,8 @@ public final class BlockingRequests implements PartitionObserver {
     private final RemoteWaiters remote;
     private final ForwardedWaits forwarded;
     private final Turns turns;
+    /// Waiting requests that have to run again although no write has woken them.
+    private final Set<KeyWaits.Wait> outdated = new LinkedHashSet<>();
     /// Time when the timer for the first timeout is due; [Long#MAX_VALUE] if there is none.
     private long timerDueNanos = Long.MAX_VALUE;
     /// Numbers the timers: only the newest runs.
@@ -211,12 +215,22 @@ public final class BlockingRequests implements PartitionObserver {
     /// have changed.
     public void tick() {
         checks.overdue().forEach(remote::overdue);
-        keyWaits.mayHaveData(keyWaits.outdated(shard.partitions().version())).forEach(this::runAgain);
-        keyWaits.mayHaveData(remote.backInReach()).forEach(this::runAgain);
+        outdated.addAll(keyWaits.outdated(shard.partitions().version()));
+        outdated.addAll(remote.backInReach());
+        runOutdated();
         poll();
         turns.waits.tick(env.monotonicNanos());
         turns.guests.tick(env.monotonicNanos());
         serveKeys();
+    }
+
+    /// These runs bypass the lines. So a request stays for a later tick while an earlier one may take the same data.
+    private void runOutdated() {
+        if (outdated.isEmpty()) return;
+        List<KeyWaits.Wait> due =
+                outdated.stream().filter(wait -> !checks.isAnyBefore(wait)).toList();
+        due.forEach(outdated::remove);
+        for (KeyWaits.Wait wait : keyWaits.mayHaveData(due)) if (!wait.isRunning()) runAgain(wait);
     }
 
     /// Learns that a row has changed on another node, for which requests over several partitions may wait.

@@ -10,8 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// Waiting requests of other nodes that have data, until their node confirms that their clients are still there.
 ///
@@ -20,7 +22,9 @@ import java.util.TreeMap;
 final class PresenceChecks {
     /// The checks under way for one key, and the connections that wait for them.
     private static final class Hold {
-        private int checkCount;
+        /// The places of the requests that are checked.
+        private final NavigableSet<Long> places = new TreeSet<>();
+
         private final Set<Connection> held = new LinkedHashSet<>();
     }
 
@@ -36,16 +40,26 @@ final class PresenceChecks {
     void begin(KeyWaits.Wait wait) {
         List<RowKey> keys = wait.rows();
         checks.put(wait, keys);
-        for (RowKey key : keys) holds.computeIfAbsent(key, _ -> new Hold()).checkCount++;
+        for (RowKey key : keys)
+            holds.computeIfAbsent(key, _ -> new Hold()).places.add(wait.place());
     }
 
     /// @return false if no check was under way for the request
     boolean end(KeyWaits.Wait wait) {
         List<RowKey> keys = checks.remove(wait);
         if (keys == null) return false;
-        for (RowKey key : keys) holds.computeIfAbsent(key, _ -> new Hold()).checkCount--;
+        for (RowKey key : keys)
+            holds.computeIfAbsent(key, _ -> new Hold()).places.remove(wait.place());
         ended.addAll(keys);
         return true;
+    }
+
+    /// True if a check is under way for a request with an earlier place in one of the same keys.
+    boolean isAnyBefore(KeyWaits.Wait wait) {
+        if (checks.isEmpty()) return false;
+        return wait.rows().stream()
+                .map(holds::get)
+                .anyMatch(hold -> hold != null && hold.places.lower(wait.place()) != null);
     }
 
     /// The requests whose nodes have not answered in time.
@@ -67,7 +81,7 @@ final class PresenceChecks {
         if (state.hasGivenWay && takesNothing(request.command())) return false;
         for (Key key : named) {
             Hold hold = holds.get(key.head());
-            if (hold == null || hold.checkCount == 0) continue;
+            if (hold == null || hold.places.isEmpty()) continue;
             hold.held.add(request.connection());
             return true;
         }
@@ -89,7 +103,7 @@ final class PresenceChecks {
         List<Connection> released = new ArrayList<>();
         for (RowKey key : ended) {
             Hold hold = holds.get(key);
-            if (hold == null || hold.checkCount > 0) continue;
+            if (hold == null || !hold.places.isEmpty()) continue;
             holds.remove(key);
             released.addAll(hold.held);
         }

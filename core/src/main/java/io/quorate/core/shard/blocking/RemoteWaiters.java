@@ -200,6 +200,8 @@ public final class RemoteWaiters {
             if (state.keyWait != null) {
                 if (!isPromised(state.keyWait)) endCheck(state.keyWait);
                 keyWaits.stepBack(state.keyWait);
+                // It asks anew for as long as the data may be those of an earlier request.
+                if (checks.isAnyBefore(state.keyWait)) state.isPresenceAsked = false;
             }
             shard.scheduler().wake(request, null);
         };
