@@ -12,6 +12,14 @@ import java.util.TreeSet;
 /// @param survivesRegion whether a majority of them is left without any one region
 record Redundancy(int copies, int zones, int regions, boolean survivesRegion) {
 
+    /// True if one region has a majority of some nodes, and so could acknowledge writes that no other region has.
+    static boolean hasMajorityInRegion(Collection<NodeId> nodes, Members members) {
+        Map<String, Integer> counts = new TreeMap<>();
+        for (NodeId node : nodes)
+            members.find(node).ifPresent(its -> counts.merge(its.description().region(), 1, Integer::sum));
+        return counts.values().stream().anyMatch(count -> 2 * count > nodes.size());
+    }
+
     /// Removed nodes count for nothing.
     static Redundancy of(Collection<NodeId> nodes, Members members) {
         Set<String> zones = new TreeSet<>();

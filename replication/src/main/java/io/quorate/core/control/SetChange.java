@@ -81,10 +81,20 @@ final class SetChange {
         return wanted.stream()
                 .filter(node -> !has.contains(node) && choice.isLiving(node))
                 .filter(node -> isUrgent || trust.isSteady(node))
+                .filter(node -> !(asked.survivesRegion() && givesRegionMajority(partition, state.established(), node)))
                 .min(Comparator.comparingInt(node ->
                         of(choice.living(state.established().with(node))).shortfall(asked)))
                 .filter(_ -> !rules.strikes(Fault.POSTPONED_MOVE))
                 .map(node -> new Change.LearnerAdded(partition, node));
+    }
+
+    /// True if a further replica would break `survive=region`. The set then waits for a node of another region.
+    private boolean givesRegionMajority(PartitionId partition, ReplicaSet set, NodeId added) {
+        Placement placement = metadata.placements().byId().get(partition.placement());
+        return placement != null
+                && placement.of().regions().survive() == Regions.Survive.REGION
+                && !Redundancy.hasMajorityInRegion(set.nodes(), metadata.members())
+                && Redundancy.hasMajorityInRegion(set.with(added).nodes(), metadata.members());
     }
 
     /// Changes the followers; empty if they are right. One that is to vote follows until it does, and so keeps its

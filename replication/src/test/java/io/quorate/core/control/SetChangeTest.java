@@ -1,17 +1,28 @@
 package io.quorate.core.control;
 
 import static io.quorate.core.control.Samples.apply;
+import static io.quorate.core.control.Samples.node;
 import static io.quorate.core.control.Samples.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.table.Division;
+import io.quorate.core.table.PlacementClass;
+import io.quorate.core.table.Preset;
+import io.quorate.core.table.Regions;
+import io.quorate.core.table.Zones;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// The next step from one replica set to another, in a cluster of five nodes. Node 1 leads the only partition.
 class SetChangeTest {
@@ -77,6 +88,35 @@ class SetChangeTest {
         assertThat(steps().addition(PARTITION, state(), report(true), wanted()))
                 .as("one change at a time")
                 .isEmpty();
+    }
+
+    /// Node 3 is to be replaced by node 6 of its region, and the set lacks node 7.
+    @ParameterizedTest
+    @EnumSource(names = {"REGION", "ANY"})
+    void noNewReplicaGivesARegionTheMajorityOfATableThatSurvivesOne(Regions.Survive survive) {
+        List<String> regions = List.of("eu", "eu", "eu", "us", "ap", "eu", "us");
+        List<Newcomer> founders = IntStream.rangeClosed(1, regions.size())
+                .mapToObj(number -> new Newcomer(
+                        process(number),
+                        Samples.newcomer(number)
+                                .description()
+                                .inRegion(regions.get(number - 1))
+                                .at(FeatureLevel.NEWEST)))
+                .toList();
+        metadata = apply(
+                Metadata.EMPTY, Founding.formed(77, new Partitioning(1), founders, Preset.STRONG.table("default")));
+        var of = new PlacementClass(5, Zones.ANY, Division.HASH, 1, "", new Regions("us", survive, List.of()));
+        ReplicaSet four = Samples.replicas(1, 3, 4, 5);
+        metadata = apply(metadata, new Change.PlacementAdded(of, List.of(four)));
+        var id = new PartitionId(metadata.placements().of(of).orElseThrow().id(), 0);
+        metadata = apply(metadata, new Change.EpochGiven(id, 1, process(1), four));
+        PartitionState state = metadata.placements().find(id).orElseThrow();
+        var report = new PartitionReport(1, true, new TreeSet<>(), Optional.empty());
+        List<NodeId> wanted = Samples.replicas(1, 4, 5, 6, 7).nodes();
+
+        assertThat(steps().addition(id, state, report, wanted)).contains(new Change.LearnerAdded(id, node(7)));
+        assertThat(steps(node(7)).addition(id, state, report, wanted).map(Change.LearnerAdded::node))
+                .isEqualTo(survive == Regions.Survive.REGION ? Optional.empty() : Optional.of(node(6)));
     }
 
     @Test
