@@ -224,7 +224,7 @@ public final class BlockingRequests implements PartitionObserver {
         serveKeys();
     }
 
-    /// These runs bypass the lines. So a request stays for a later tick while an earlier one may take the same data.
+    /// Runs the outdated requests outside their lines. A request behind a presence check waits for a later tick.
     private void runOutdated() {
         if (outdated.isEmpty()) return;
         List<KeyWaits.Wait> due =

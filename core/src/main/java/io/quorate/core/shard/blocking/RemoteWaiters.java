@@ -200,7 +200,7 @@ public final class RemoteWaiters {
             if (state.keyWait != null) {
                 if (!isPromised(state.keyWait)) endCheck(state.keyWait);
                 keyWaits.stepBack(state.keyWait);
-                // It asks anew for as long as the data may be those of an earlier request.
+                // An earlier waiter may still take the data, so this request asks its node again before it pops.
                 if (checks.isAnyBefore(state.keyWait)) state.isPresenceAsked = false;
             }
             shard.scheduler().wake(request, null);
