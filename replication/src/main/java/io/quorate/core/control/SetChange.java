@@ -58,7 +58,7 @@ final class SetChange {
             return Optional.empty();
         }
         ProcessId leader = state.leader().orElseThrow();
-        return superfluous(state, wanted)
+        return superfluous(partition, state, wanted)
                 .filter(node -> !leader.node().equals(node)) // the leader hands over first
                 .filter(node -> !isStillNeeded(node, state, report, wanted))
                 .map(state.established()::without)
@@ -81,20 +81,22 @@ final class SetChange {
         return wanted.stream()
                 .filter(node -> !has.contains(node) && choice.isLiving(node))
                 .filter(node -> isUrgent || trust.isSteady(node))
-                .filter(node -> !(asked.survivesRegion() && givesRegionMajority(partition, state.established(), node)))
+                .filter(node ->
+                        !givesRegionMajority(partition, state.established().with(node), has, wanted))
                 .min(Comparator.comparingInt(node ->
                         of(choice.living(state.established().with(node))).shortfall(asked)))
                 .filter(_ -> !rules.strikes(Fault.POSTPONED_MOVE))
                 .map(node -> new Change.LearnerAdded(partition, node));
     }
 
-    /// True if a further replica would break `survive=region`. The set then waits for a node of another region.
-    private boolean givesRegionMajority(PartitionId partition, ReplicaSet set, NodeId added) {
+    /// True if the step to a next set would break `survive=region`, which the present and the wanted set both keep.
+    private boolean givesRegionMajority(PartitionId partition, ReplicaSet next, List<NodeId> has, List<NodeId> wanted) {
         Placement placement = metadata.placements().byId().get(partition.placement());
         return placement != null
                 && placement.of().regions().survive() == Regions.Survive.REGION
-                && !Redundancy.hasMajorityInRegion(set.nodes(), metadata.members())
-                && Redundancy.hasMajorityInRegion(set.with(added).nodes(), metadata.members());
+                && of(wanted).survivesRegion()
+                && !Redundancy.hasMajorityInRegion(has, metadata.members())
+                && Redundancy.hasMajorityInRegion(next.nodes(), metadata.members());
     }
 
     /// Changes the followers; empty if they are right. One that is to vote follows until it does, and so keeps its
@@ -146,14 +148,17 @@ final class SetChange {
     }
 
     /// Lost nodes come first, then those that cost no zone or region. Among equals, failed nodes come before living
-    /// ones, and the leader last.
-    private Optional<NodeId> superfluous(PartitionState state, List<NodeId> wanted) {
-        return state.established().nodes().stream()
+    /// ones, and the leader last. But even a lost node stays while its removal would break `survive=region`.
+    private Optional<NodeId> superfluous(PartitionId partition, PartitionState state, List<NodeId> wanted) {
+        ReplicaSet set = state.established();
+        return set.nodes().stream()
                 .filter(node -> !wanted.contains(node))
-                .min(Comparator.comparing((NodeId node) -> metadata.members().isPresent(node))
+                .min(Comparator.comparing(
+                                (NodeId node) -> givesRegionMajority(partition, set.without(node), set.nodes(), wanted))
+                        .thenComparing(metadata.members()::isPresent)
                         .thenComparing(node -> choice.isLiving(node) || !isGoing(node))
                         .thenComparingInt(node -> rules.hold(Rule.REMOVAL_KEEPS_COPIES)
-                                ? of(state.established().without(node).nodes()).shortfall(of(wanted))
+                                ? of(set.without(node).nodes()).shortfall(of(wanted))
                                 : 0)
                         .thenComparing(choice::isLiving)
                         .thenComparing(node -> state.leader()

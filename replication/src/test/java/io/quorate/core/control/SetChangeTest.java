@@ -90,26 +90,30 @@ class SetChangeTest {
                 .isEmpty();
     }
 
-    /// Node 3 is to be replaced by node 6 of its region, and the set lacks node 7.
-    @ParameterizedTest
-    @EnumSource(names = {"REGION", "ANY"})
-    void noNewReplicaGivesARegionTheMajorityOfATableThatSurvivesOne(Regions.Survive survive) {
-        List<String> regions = List.of("eu", "eu", "eu", "us", "ap", "eu", "us");
-        List<Newcomer> founders = IntStream.rangeClosed(1, regions.size())
+    /// Forms a cluster with one node in each of the given regions, and a partition of five voters that node 1 leads.
+    private PartitionId acrossRegions(Regions.Survive survive, ReplicaSet set, String... regions) {
+        List<Newcomer> founders = IntStream.rangeClosed(1, regions.length)
                 .mapToObj(number -> new Newcomer(
                         process(number),
                         Samples.newcomer(number)
                                 .description()
-                                .inRegion(regions.get(number - 1))
+                                .inRegion(regions[number - 1])
                                 .at(FeatureLevel.NEWEST)))
                 .toList();
         metadata = apply(
                 Metadata.EMPTY, Founding.formed(77, new Partitioning(1), founders, Preset.STRONG.table("default")));
         var of = new PlacementClass(5, Zones.ANY, Division.HASH, 1, "", new Regions("us", survive, List.of()));
-        ReplicaSet four = Samples.replicas(1, 3, 4, 5);
-        metadata = apply(metadata, new Change.PlacementAdded(of, List.of(four)));
+        metadata = apply(metadata, new Change.PlacementAdded(of, List.of(set)));
         var id = new PartitionId(metadata.placements().of(of).orElseThrow().id(), 0);
-        metadata = apply(metadata, new Change.EpochGiven(id, 1, process(1), four));
+        metadata = apply(metadata, new Change.EpochGiven(id, 1, process(1), set));
+        return id;
+    }
+
+    /// Node 3 is to be replaced by node 6 of its region, and the set lacks node 7.
+    @ParameterizedTest
+    @EnumSource(names = {"REGION", "ANY"})
+    void noNewReplicaGivesARegionTheMajorityOfATableThatSurvivesOne(Regions.Survive survive) {
+        PartitionId id = acrossRegions(survive, Samples.replicas(1, 3, 4, 5), "eu", "eu", "eu", "us", "ap", "eu", "us");
         PartitionState state = metadata.placements().find(id).orElseThrow();
         var report = new PartitionReport(1, true, new TreeSet<>(), Optional.empty());
         List<NodeId> wanted = Samples.replicas(1, 4, 5, 6, 7).nodes();
@@ -117,6 +121,25 @@ class SetChangeTest {
         assertThat(steps().addition(id, state, report, wanted)).contains(new Change.LearnerAdded(id, node(7)));
         assertThat(steps(node(7)).addition(id, state, report, wanted).map(Change.LearnerAdded::node))
                 .isEqualTo(survive == Regions.Survive.REGION ? Optional.empty() : Optional.of(node(6)));
+    }
+
+    /// Node 6 has joined the set to replace node 3 of its region. Node 2 is gone, and node 7 has yet to replace it.
+    @ParameterizedTest
+    @EnumSource(names = {"REGION", "ANY"})
+    void noRemovalGivesARegionTheMajorityOfATableThatSurvivesOne(Regions.Survive survive) {
+        ReplicaSet six = Samples.replicas(1, 2, 3, 4, 5, 6);
+        PartitionId id = acrossRegions(survive, six.without(node(6)), "eu", "us", "eu", "us", "ap", "eu", "us");
+        metadata = apply(metadata, new Change.LearnerAdded(id, node(6)));
+        metadata = apply(metadata, new Change.EpochGiven(id, 2, process(1), six));
+        metadata = apply(metadata, new Change.Established(id, 2));
+        metadata = apply(metadata, new Change.Removed(node(2)));
+        PartitionState state = metadata.placements().find(id).orElseThrow();
+        var report = new PartitionReport(2, true, new TreeSet<>(), Optional.empty());
+        List<NodeId> wanted = Samples.replicas(1, 4, 5, 6, 7).nodes();
+
+        NodeId removed = node(survive == Regions.Survive.REGION ? 3 : 2);
+        assertThat(steps().removal(id, state, report, wanted))
+                .contains(new Change.EpochGiven(id, 3, process(1), six.without(removed)));
     }
 
     @Test
