@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 ///
 /// With several regions, each placement class arranges that list by its [Regions].
 ///
-/// Dead members come last, so they keep only the replicas for which there are no other nodes, or no other zones.
+/// Dead members come last, so they keep only the replicas for which there are no other nodes, zones or regions.
 ///
 /// @see <a href="https://doi.org/10.1145/258533.258660">Karger et al. 1997, Consistent hashing and random
 ///     trees</a>
@@ -128,8 +128,23 @@ public final class Ring {
         for (NodeId node : head) rounds.put(node, counts.merge(regionOf(node), 1, Integer::sum));
         Comparator<NodeId> byRound = Comparator.comparing(node -> rounds.getOrDefault(node, 0));
         head.sort(hasHome ? byRound.thenComparing(homeFirst) : byRound);
+        if (of.regions().survive() == Regions.Survive.REGION) avoidRegionMajority(order, replicaCount(of));
         if (hasHome) order.subList(0, replicaCount(of)).sort(homeFirst);
         return order;
+    }
+
+    /// Puts the nodes that would give their region half of the replicas behind the replicas. A dead node of another
+    /// region then keeps its replica. With fewer than three regions nothing changes.
+    private void avoidRegionMajority(List<NodeId> order, int count) {
+        Map<String, Integer> counts = new TreeMap<>();
+        List<NodeId> replicas = new ArrayList<>();
+        for (NodeId node : order) {
+            if (replicas.size() == count) break;
+            if (2 * counts.merge(regionOf(node), 1, Integer::sum) < count) replicas.add(node);
+        }
+        if (replicas.size() < count) return;
+        order.removeAll(replicas);
+        order.addAll(0, replicas);
     }
 
     private String regionOf(NodeId node) {

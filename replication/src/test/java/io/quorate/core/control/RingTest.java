@@ -184,6 +184,37 @@ class RingTest {
         }
     }
 
+    /// The first node is dead. It keeps its replicas unless a living node can take them without giving a region the
+    /// majority.
+    @ParameterizedTest
+    @CsvSource({
+        "us us ap eu eu eu, 5, true",
+        "ap us us eu eu eu, 3, true",
+        "us us us ap eu eu eu, 5, false",
+        "us us ap eu eu eu, 3, false",
+        "af us ap eu eu eu, 3, false"
+    })
+    void aRepairGivesNoRegionTheMajorityOfATableThatSurvivesOne(String layout, int n, boolean keepsReplicas) {
+        Map<NodeId, String> regions = new TreeMap<>();
+        List<Member> members = new ArrayList<>();
+        for (String region : layout.split(" ", -1)) {
+            Member bare = member(members.size() + 1, "z", members.size());
+            regions.put(bare.id(), region);
+            members.add(new Member(bare.id(), bare.description().inRegion(region), 1, bare.state(), bare.seats()));
+        }
+        members.set(0, members.getFirst().in(Condition.DEAD));
+        var wish = new Regions("eu", Regions.Survive.REGION, List.of());
+        var placement = new PlacementClass(n, Zones.ANY, Division.HASH, 1, "", wish);
+        var ring = new Ring(members, Partitioning.DEFAULT);
+
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            List<NodeId> replicas = ring.replicas(partition, placement);
+            List<String> its = replicas.stream().map(regions::get).toList();
+            assertThat(its).hasSize(n).startsWith("eu").allMatch(region -> 2 * Collections.frequency(its, region) < n);
+            assertThat(replicas.contains(members.getFirst().id())).isEqualTo(keepsReplicas);
+        }
+    }
+
     @Test
     void givingNodesTheirRegionOneByOneMovesNothing() {
         List<Member> members = drawn(new Random(1));
