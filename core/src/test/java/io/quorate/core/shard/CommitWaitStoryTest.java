@@ -95,6 +95,21 @@ class CommitWaitStoryTest {
         }
     }
 
+    @Test
+    void aFailedStoreDoesNotShortenTheWait() {
+        ClusterNode leader = cluster.node(2);
+        ClusterNode.Session writer = leader.connectPlain().say("SET b 1");
+        cluster.settle();
+        leader.store.failWhen(_ -> true);
+        leader.shard.checkpoint(_ -> {});
+        cluster.settle();
+        assertThat(leader.connectPlain().say("SET b 2").lastHeard()).contains("has stopped");
+        assertThat(writer.heard()).isEmpty();
+
+        for (int i = 0; i < 15; i++) passAMillisecond();
+        assertThat(writer.heard()).containsExactly("OK");
+    }
+
     /// Has node 2 measure a clock that is so far ahead of its own, give or take a millisecond.
     private void measure(long aheadMillis) {
         measure(0, aheadMillis);

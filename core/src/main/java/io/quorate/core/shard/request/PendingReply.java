@@ -17,6 +17,7 @@ public final class PendingReply extends HeldReply {
     private boolean isReleased;
     private boolean isNotDone;
     private boolean isPause;
+    private boolean isTimed;
 
     /// See [#whenFirst]; null unless the request waits for its turn to be carried out again.
     private @Nullable Runnable redo;
@@ -59,6 +60,17 @@ public final class PendingReply extends HeldReply {
         PendingReply held = waiting(Reply.NULL, false);
         held.isPause = true;
         return held;
+    }
+
+    /// A pause that a timer releases. It also lasts if the shard stops, because the reply behind it may be a success.
+    public static PendingReply timedPause() {
+        PendingReply held = pause();
+        held.isTimed = true;
+        return held;
+    }
+
+    boolean isTimed() {
+        return isTimed;
     }
 
     boolean isPause() {

@@ -43,6 +43,7 @@ public final class ReplyGate {
     }
 
     /// Answers all held replies, because nothing more becomes durable: writes are uncertain, reads are refused.
+    /// Only a [PendingReply#timedPause] still holds replies back.
     public void fail(String why) {
         whyFailed = why;
         for (Connection connection : List.copyOf(holding)) deliver(connection);
@@ -77,7 +78,7 @@ public final class ReplyGate {
     }
 
     private boolean mayLeave(PendingReply held) {
-        return held.isReleased() || whyFailed != null;
+        return held.isReleased() || whyFailed != null && !held.isTimed();
     }
 
     private void tell(Connection connection, PendingReply held) {

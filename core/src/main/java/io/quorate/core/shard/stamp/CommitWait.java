@@ -131,7 +131,7 @@ public final class CommitWait {
         ClockBound bound = boundOf(request.target());
         if (!waits(bound, request.stamp())) return;
         Connection connection = request.connection();
-        PendingReply pause = PendingReply.pause();
+        PendingReply pause = PendingReply.timedPause();
         shard.gate().answer(connection, pause);
         await(bound, request.stamp(), () -> {
             pause.release();
