@@ -13,9 +13,12 @@ import io.quorate.core.table.Table;
 import io.quorate.core.table.TableOptions;
 import io.quorate.core.table.Zones;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tables that are created, dropped and altered while clients use their keys.
 class TableStoryTest {
@@ -230,6 +233,32 @@ class TableStoryTest {
         tables.decide(done(2)).everyoneLearns();
         assertThat(tables.has("t")).isFalse();
         assertThat(answer(2, "GET t:k")).isEqualTo("nil");
+    }
+
+    /// The reports of the first leader end the drop, while the second one searches for the table's keys again.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2_000})
+    void aSearchThatOutlastsAForcedDropDeletesNoNewKey(int pauseMillis) {
+        create();
+        define(tables.dropped("t", true));
+        cluster.rest();
+        List<Change> reports = done(1);
+        var store = cluster.node(2).store;
+        cluster.lead(2, 2);
+        store.isWarm = false;
+        store.holdBack("scan");
+        cluster.rest();
+        assertThat(store.waiting()).contains("scan");
+        assertThat(done(2)).isEmpty();
+
+        tables.decide(reports).everyoneLearns();
+        store.isWarm = true;
+        var writer = at(2).say("SET t:k new");
+        cluster.settle().rest(Duration.ofMillis(pauseMillis));
+        assertThat(writer.heard()).containsExactly("OK");
+        store.letGo();
+        cluster.settle();
+        assertThat(answer(2, "GET t:k")).isEqualTo("new");
     }
 
     @Test

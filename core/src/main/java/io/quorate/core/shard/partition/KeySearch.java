@@ -12,6 +12,7 @@ import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.Demand;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Searches a partition for the keys of one table and, if asked to, deletes them. Works through requests of the
@@ -30,6 +31,7 @@ public final class KeySearch {
     private final Demand demand;
     private final Partition partition;
     private final boolean isErasing;
+    private final BooleanSupplier isDue;
     private final Prefix prefix;
     /// Start of the next page; null after the last one.
     private @Nullable RowKey next;
@@ -57,10 +59,12 @@ public final class KeySearch {
 
     /// @param demand acknowledges no deletion early
     /// @param isErasing whether to delete the keys found; otherwise the search ends at the first one
-    public KeySearch(Partition partition, Demand demand, String table, boolean isErasing) {
+    /// @param isDue asked before each page: false once the table's keys are no longer refused, and may be new ones
+    public KeySearch(Partition partition, Demand demand, String table, boolean isErasing, BooleanSupplier isDue) {
         this.demand = demand;
         this.partition = partition;
         this.isErasing = isErasing;
+        this.isDue = isDue;
         prefix = new Prefix(table);
         next = partition.slots().start(database);
     }
@@ -133,7 +137,7 @@ public final class KeySearch {
 
     private void attempt(Scan scan, Fetches.Reader reader, Backpressure backpressure) {
         isUnderWay = false;
-        if (isGivenUp || !partition.takesWrites()) {
+        if (isGivenUp || !isDue.getAsBoolean() || !partition.takesWrites()) {
             reader.release();
             return;
         }

@@ -115,12 +115,18 @@ final class TableDuties {
         WriteSet mark = partition.begin(Fetched.NOTHING).writeSet();
         if (backpressure.room(mark) != Room.READY) return;
         long offset = partition.append(mark, COMMITTED);
-        var search = new KeySearch(partition, COMMITTED, table, entry.phase() == Phase.ERASING);
+        var search =
+                new KeySearch(partition, COMMITTED, table, entry.phase() == Phase.ERASING, () -> isUnderWay(entry));
         boolean hasTime = entry.isRelocating()
                 ? !entry.table().changes().isOff()
                 : entry.phase() == Phase.MOVING && map.keepsTimes();
         long millis = hasTime ? HybridTime.eraMillis(mark.time()) : 0;
         duties.put(entry.version(), new Duty(entry, search, offset, millis));
+    }
+
+    /// The report of an earlier leader may end a task at any time, also between two ticks.
+    private boolean isUnderWay(TableEntry entry) {
+        return map.underWay(partition.number()).stream().anyMatch(each -> each.version() == entry.version());
     }
 
     private static void goOn(Duty duty, long committed, Backpressure backpressure) {

@@ -428,8 +428,10 @@ public final class StandaloneTables implements TableCatalog {
                                 == byName.getOrDefault(table.name(), table)
                                         .spread()
                                         .salt();
-        KeySearch search =
-                keepsKeys ? null : new KeySearch(partition(), target(true).demand(), definition.name(), isErasing);
+        KeySearch search = keepsKeys
+                ? null
+                : new KeySearch(
+                        partition(), target(true).demand(), definition.name(), isErasing, () -> underWay != null);
         underWay = new UnderWay(definition, then, search);
         changed();
     }
