@@ -1,8 +1,11 @@
 package io.quorate.core.shard;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.command.Reply;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ShardId;
 import io.quorate.core.identity.User;
 import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
@@ -10,7 +13,11 @@ import io.quorate.core.shard.request.Ticket;
 import io.quorate.core.table.Definition;
 import io.quorate.core.table.TableOptions;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +48,11 @@ class RepeatedPopTest {
         @Override
         public boolean isInReach() {
             return isInReach;
+        }
+
+        @Override
+        public Optional<ShardId> origin() {
+            return Optional.of(new ShardId(new NodeId(2), ShardId.FIRST));
         }
 
         @Override
@@ -152,14 +164,67 @@ class RepeatedPopTest {
         late.questions.remove().run();
         node.settle();
         assertThat(late.talker.heard).isEmpty();
+        assertThat(late.questions)
+                .as("a shard of the same node would answer at once, for ever")
+                .isEmpty();
 
         early.isConfirmed = true;
         early.questions.remove().run();
-        late.questions.remove().run();
         node.settle();
         assertThat(early.talker.heard).containsExactly("[other, a]");
         assertThat(late.talker.heard).isEmpty();
         assertThat(late.waitCount).isEqualTo(2);
+    }
+
+    /// The nodes of the later waiters answer first, and the last one before the others.
+    @Test
+    void repeatedPopsAreServedInOrderWithTwoQuestionsEach() {
+        List<Remote> waiters = Stream.generate(Remote::new).limit(20).toList();
+        List<Runnable> repetitions = new ArrayList<>();
+        byte[][] pop = Talker.words("BLPOP other 0");
+        for (Remote waiter : waiters) {
+            var ticket = new Ticket(new byte[] {2, (byte) repetitions.size()}, 1, 1);
+            Connection its = node.shard.connect(waiter, Connection.Kind.REMOTE);
+            node.shard.receive(its, ticket.on(pop));
+            repetitions.add(() -> node.shard.receive(its, ticket.again().on(pop)));
+        }
+        node.given(
+                "RPUSH other " + IntStream.range(0, 20).mapToObj(i -> "e" + i).collect(joining(" ")));
+        repetitions.forEach(Runnable::run);
+
+        int answerCount = 0;
+        while (waiters.getLast().talker.heard.isEmpty()) {
+            Remote asked = waiters.reversed().stream()
+                    .filter(waiter -> !waiter.questions.isEmpty())
+                    .findFirst()
+                    .orElseThrow();
+            asked.questions.remove().run();
+            node.settle();
+            assertThat(++answerCount).isLessThanOrEqualTo(2 * waiters.size());
+        }
+        for (int i = 0; i < waiters.size(); i++)
+            assertThat(waiters.get(i).talker.heard).containsExactly("[other, e" + i + "]");
+    }
+
+    @Test
+    void aRepeatedPopGoesOnWhenTheNodeOfAnEarlierWaiterIsOverdue() {
+        var early = new Remote();
+        var late = new Remote();
+        var ticket = new Ticket(new byte[] {2}, 1, 1);
+        Connection itsConnection = node.shard.connect(late, Connection.Kind.REMOTE);
+        byte[][] pop = Talker.words("BLPOP other 0");
+        node.shard.receive(node.shard.connect(early, Connection.Kind.REMOTE), new Ticket(new byte[] {3}, 1, 1).on(pop));
+        node.shard.receive(itsConnection, ticket.on(pop));
+        node.given("RPUSH other a");
+        node.shard.receive(itsConnection, ticket.again().on(pop));
+        late.questions.remove().run();
+        early.isInReach = false;
+        node.rest();
+
+        late.questions.remove().run();
+        node.settle();
+        assertThat(late.talker.heard).containsExactly("[other, a]");
+        assertThat(node.connect().say("LLEN other").heard()).containsExactly("0");
     }
 
     @Test

@@ -195,6 +195,7 @@ public final class BlockingRequests implements PartitionObserver {
     void runReady() {
         for (KeyWaits.Wait next; (next = keyWaits.next()) != null; ) runAgain(next);
         scheduler.wakeSoon(checks.released());
+        for (Runnable step : checks.due()) env.schedule(0, step);
     }
 
     /// Runs a request again. Those behind it on its connection follow when all waiting requests are served.

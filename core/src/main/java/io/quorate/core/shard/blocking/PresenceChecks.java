@@ -10,10 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /// Waiting requests of other nodes that have data, until their node confirms that their clients are still there.
 ///
@@ -22,8 +21,8 @@ import java.util.TreeSet;
 final class PresenceChecks {
     /// The checks under way for one key, and the connections that wait for them.
     private static final class Hold {
-        /// The places of the requests that are checked.
-        private final NavigableSet<Long> places = new TreeSet<>();
+        /// The requests that are checked, by their places.
+        private final NavigableMap<Long, KeyWaits.Wait> places = new TreeMap<>();
 
         private final Set<Connection> held = new LinkedHashSet<>();
     }
@@ -32,6 +31,10 @@ final class PresenceChecks {
     private final Map<RowKey, Hold> holds = new TreeMap<>();
     /// Keys of the checks that have ended since the last call of [#released].
     private final List<RowKey> ended = new ArrayList<>();
+    /// What the requests do next whose checks only wait for earlier ones.
+    private final Map<KeyWaits.Wait, Runnable> deferred = new LinkedHashMap<>();
+    /// Those of these steps that wait no longer.
+    private final List<Runnable> due = new ArrayList<>();
 
     boolean isEmpty() {
         return checks.isEmpty();
@@ -41,7 +44,26 @@ final class PresenceChecks {
         List<RowKey> keys = wait.rows();
         checks.put(wait, keys);
         for (RowKey key : keys)
-            holds.computeIfAbsent(key, _ -> new Hold()).places.add(wait.place());
+            holds.computeIfAbsent(key, _ -> new Hold()).places.put(wait.place(), wait);
+    }
+
+    /// Keeps the check of a request until no earlier one is left, or until it is ended. Then [#due] returns a step.
+    void defer(KeyWaits.Wait wait, Runnable then) {
+        begin(wait);
+        deferred.put(wait, then);
+    }
+
+    private void endDeferral(KeyWaits.Wait wait) {
+        Runnable then = deferred.remove(wait);
+        if (then != null) due.add(then);
+    }
+
+    /// Removes and returns the deferred steps that may run, as of the last call of [#released].
+    List<Runnable> due() {
+        if (due.isEmpty()) return List.of();
+        List<Runnable> steps = List.copyOf(due);
+        due.clear();
+        return steps;
     }
 
     /// @return false if no check was under way for the request
@@ -51,6 +73,7 @@ final class PresenceChecks {
         for (RowKey key : keys)
             holds.computeIfAbsent(key, _ -> new Hold()).places.remove(wait.place());
         ended.addAll(keys);
+        endDeferral(wait);
         return true;
     }
 
@@ -59,7 +82,7 @@ final class PresenceChecks {
         if (checks.isEmpty()) return false;
         return wait.rows().stream()
                 .map(holds::get)
-                .anyMatch(hold -> hold != null && hold.places.lower(wait.place()) != null);
+                .anyMatch(hold -> hold != null && hold.places.lowerKey(wait.place()) != null);
     }
 
     /// The requests whose nodes have not answered in time.
@@ -103,9 +126,14 @@ final class PresenceChecks {
         List<Connection> released = new ArrayList<>();
         for (RowKey key : ended) {
             Hold hold = holds.get(key);
-            if (hold == null || !hold.places.isEmpty()) continue;
-            holds.remove(key);
-            released.addAll(hold.held);
+            if (hold == null) continue;
+            if (hold.places.isEmpty()) {
+                holds.remove(key);
+                released.addAll(hold.held);
+            } else {
+                KeyWaits.Wait first = hold.places.firstEntry().getValue();
+                if (!isAnyBefore(first)) endDeferral(first);
+            }
         }
         ended.clear();
         return released;

@@ -196,22 +196,36 @@ public final class RemoteWaiters {
         BlockingState state = BlockingState.of(request);
         if (state.isPresenceAsked) return CONTINUE;
         state.isPresenceAsked = true;
-        Runnable answered = () -> {
-            if (state.keyWait != null) {
-                if (!isPromised(state.keyWait)) endCheck(state.keyWait);
-                keyWaits.stepBack(state.keyWait);
-                // An earlier waiter may still take the data, so this request asks its node again before it pops.
-                if (checks.isAnyBefore(state.keyWait)) state.isPresenceAsked = false;
-            }
-            shard.scheduler().wake(request, null);
-        };
-        if (request.connection().client().isPresent(keyWaits.nextMoment(), answered)) return CONTINUE;
+        if (request.connection().client().isPresent(keyWaits.nextMoment(), () -> confirmed(request))) return CONTINUE;
         KeyWaits.Wait wait = state.keyWait;
         if (wait != null) { // sent again: its client has been waiting, so the data are not for others
             if (PassedOver.mayRun(wait)) checks.begin(wait);
             else stepAside(wait);
         }
         return new Verdict.Wait(WaitReason.CLIENT);
+    }
+
+    /// Continues a pop whose client is known to be there. If an earlier waiter may still take the data, the pop waits
+    /// for that one, and then asks again: the data that it finds may be newer than this answer.
+    private void confirmed(Request request) {
+        BlockingState state = BlockingState.of(request);
+        KeyWaits.Wait wait = state.keyWait;
+        if (wait == null || !wait.isCurrent() || isPromised(wait) || !checks.isAnyBefore(wait)) {
+            resume(request);
+            return;
+        }
+        state.isPresenceAsked = false;
+        keyWaits.stepBack(wait);
+        checks.defer(wait, () -> resume(request));
+    }
+
+    private void resume(Request request) {
+        KeyWaits.Wait wait = BlockingState.waitOf(request);
+        if (wait != null) {
+            if (!isPromised(wait)) endCheck(wait);
+            keyWaits.stepBack(wait);
+        }
+        shard.scheduler().wake(request, null);
     }
 
     /// Takes a request that was sent again out of its lines until its node answers, which may never happen.
