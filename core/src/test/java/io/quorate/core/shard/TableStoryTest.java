@@ -261,6 +261,20 @@ class TableStoryTest {
         assertThat(answer(2, "GET t:k")).isEqualTo("new");
     }
 
+    /// The task to delete the keys has the version of the drop that was given up, whose search has found a key.
+    @Test
+    void aLeaderDeletesTheKeysOfATableThatIsAbandonedDuringItsTask() {
+        create();
+        answer(1, "SET t:k v");
+        define(tables.dropped("t", false));
+        cluster.rest();
+        define(new Change.TableAbandoned("t", tables.entry("t").version()));
+        cluster.rest();
+        assertThat(done(1)).hasSize(ShardCluster.PARTITIONS).allMatch(change -> change instanceof Change.TableClosed);
+        close();
+        assertThat(answer(1, "GET t:k")).isEqualTo("nil");
+    }
+
     @Test
     void aNameMayBeUsedAgainAfterItsTableIsGone() {
         create();

@@ -19,11 +19,10 @@ import io.quorate.core.table.Demand;
 import io.quorate.core.table.TableName;
 import io.quorate.core.time.HybridTime;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /// The tasks of a partition's leader for tables that are created, dropped or altered. Each reign does them
 /// anew.
@@ -42,12 +41,16 @@ final class TableDuties {
     /// The demand of these records: none is acknowledged early, since all that matters is their commit.
     private static final Demand COMMITTED = new Demand(Ack.MAJORITY, true, true);
 
+    /// The task to delete the keys of an abandoned table has the version of the change that was given up.
+    private static final Comparator<TableEntry> BY_TASK =
+            Comparator.comparingLong(TableEntry::version).thenComparing(TableEntry::phase);
+
     private final SlotMap map;
     private final Partition partition;
-    /// The tasks under way, by the version of the table's change.
-    private final Map<Long, Duty> duties = new TreeMap<>();
+    /// The tasks under way.
+    private final Map<TableEntry, Duty> duties = new TreeMap<>(BY_TASK);
     /// [LockTable#mark()] when each task was first seen.
-    private final Map<Long, Long> marks = new TreeMap<>();
+    private final Map<TableEntry, Long> marks = new TreeMap<>(BY_TASK);
     /// Version of the map without a task for this partition; -1 if there may be one.
     private long idleVersion = -1;
 
@@ -81,12 +84,10 @@ final class TableDuties {
         if (version == idleVersion) return;
         List<TableEntry> underWay = map.underWay(partition.number());
         idleVersion = underWay.isEmpty() ? version : -1;
-        Set<Long> versions = new TreeSet<>();
-        for (TableEntry entry : underWay) versions.add(entry.version());
-        duties.keySet().retainAll(versions);
-        marks.keySet().retainAll(versions);
+        duties.keySet().removeIf(entry -> !isUnderWay(entry));
+        marks.keySet().removeIf(entry -> !isUnderWay(entry));
         for (TableEntry entry : underWay) {
-            Duty duty = duties.get(entry.version());
+            Duty duty = duties.get(entry);
             if (duty != null) goOn(duty, committed, backpressure);
             else if (hasMoved(entry) && isDrained(entry)) begin(entry, backpressure);
         }
@@ -103,7 +104,7 @@ final class TableDuties {
     /// pause the partition, too.
     private boolean isDrained(TableEntry entry) {
         LockTable locks = partition.locks();
-        long mark = marks.merge(entry.version(), locks.mark(), (first, now) -> first < 0 ? now : first);
+        long mark = marks.merge(entry, locks.mark(), (first, now) -> first < 0 ? now : first);
         return (entry.phase() == Phase.ALTERING || locks.isPast(mark)) && !locks.isHeld(RowGate.ANY_WRITE, true);
     }
 
@@ -121,12 +122,12 @@ final class TableDuties {
                 ? !entry.table().changes().isOff()
                 : entry.phase() == Phase.MOVING && map.keepsTimes();
         long millis = hasTime ? HybridTime.eraMillis(mark.time()) : 0;
-        duties.put(entry.version(), new Duty(entry, search, offset, millis));
+        duties.put(entry, new Duty(entry, search, offset, millis));
     }
 
     /// The report of an earlier leader may end a task at any time, also between two ticks.
     private boolean isUnderWay(TableEntry entry) {
-        return map.underWay(partition.number()).stream().anyMatch(each -> each.version() == entry.version());
+        return map.underWay(partition.number()).stream().anyMatch(each -> BY_TASK.compare(each, entry) == 0);
     }
 
     private static void goOn(Duty duty, long committed, Backpressure backpressure) {
@@ -141,7 +142,7 @@ final class TableDuties {
         List<Change> done = new ArrayList<>();
         int number = PartitionId.of(partition.number()).number();
         for (Duty duty : duties.values()) {
-            if (!duty.isDone) continue;
+            if (!duty.isDone || !isUnderWay(duty.entry)) continue;
             String name = duty.entry.table().name();
             long version = duty.entry.version();
             done.add(
