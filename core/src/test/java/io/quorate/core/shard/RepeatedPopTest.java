@@ -150,9 +150,8 @@ class RepeatedPopTest {
         assertThat(laterWaiter.heard()).containsExactly("[list, b]");
     }
 
-    @Test
-    void aLaterRepeatedPopDoesNotOvertakeThoughItsNodeAnswersFirst() {
-        var early = new Remote();
+    /// Returns a second waiter for one element, whose pop is sent again and whose node has answered first.
+    private Remote confirmedBehind(Remote early) {
         var late = new Remote();
         var ticket = new Ticket(new byte[] {2}, 1, 1);
         Connection itsConnection = node.shard.connect(late, Connection.Kind.REMOTE);
@@ -163,6 +162,13 @@ class RepeatedPopTest {
         node.shard.receive(itsConnection, ticket.again().on(pop));
         late.questions.remove().run();
         node.settle();
+        return late;
+    }
+
+    @Test
+    void aLaterRepeatedPopDoesNotOvertakeThoughItsNodeAnswersFirst() {
+        var early = new Remote();
+        Remote late = confirmedBehind(early);
         assertThat(late.talker.heard).isEmpty();
         assertThat(late.questions)
                 .as("a shard of the same node would answer at once, for ever")
@@ -209,15 +215,7 @@ class RepeatedPopTest {
     @Test
     void aRepeatedPopGoesOnWhenTheNodeOfAnEarlierWaiterIsOverdue() {
         var early = new Remote();
-        var late = new Remote();
-        var ticket = new Ticket(new byte[] {2}, 1, 1);
-        Connection itsConnection = node.shard.connect(late, Connection.Kind.REMOTE);
-        byte[][] pop = Talker.words("BLPOP other 0");
-        node.shard.receive(node.shard.connect(early, Connection.Kind.REMOTE), new Ticket(new byte[] {3}, 1, 1).on(pop));
-        node.shard.receive(itsConnection, ticket.on(pop));
-        node.given("RPUSH other a");
-        node.shard.receive(itsConnection, ticket.again().on(pop));
-        late.questions.remove().run();
+        Remote late = confirmedBehind(early);
         early.isInReach = false;
         node.rest();
 
@@ -225,6 +223,25 @@ class RepeatedPopTest {
         node.settle();
         assertThat(late.talker.heard).containsExactly("[other, a]");
         assertThat(node.connect().say("LLEN other").heard()).containsExactly("0");
+    }
+
+    @Test
+    void aRepeatedPopThatWaitsForAnEarlierOneOutlastsAnAbsenceOfItsNode() {
+        var early = new Remote();
+        Remote late = confirmedBehind(early);
+        late.isInReach = false;
+        node.rest();
+        early.isConfirmed = true;
+        early.questions.remove().run();
+        node.settle();
+        assertThat(early.talker.heard).containsExactly("[other, a]");
+
+        late.isInReach = true;
+        late.isConfirmed = true;
+        late.questions.forEach(Runnable::run);
+        node.rest();
+        node.given("RPUSH other b");
+        assertThat(late.talker.heard).containsExactly("[other, b]");
     }
 
     @Test
