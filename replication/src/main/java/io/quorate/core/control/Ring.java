@@ -133,8 +133,8 @@ public final class Ring {
         return order;
     }
 
-    /// Puts the nodes that would give their region half of the replicas behind the replicas. A dead node of another
-    /// region then keeps its replica. With fewer than three regions nothing changes.
+    /// Moves a node back in the order if its region would otherwise have half of the replicas. A dead node of
+    /// another region then keeps its replica. With fewer than three regions nothing changes.
     private void avoidRegionMajority(List<NodeId> order, int count) {
         Map<String, Integer> counts = new TreeMap<>();
         List<NodeId> replicas = new ArrayList<>();

@@ -148,7 +148,7 @@ final class SetChange {
     }
 
     /// Lost nodes come first, then those that cost no zone or region. Among equals, failed nodes come before living
-    /// ones, and the leader last. But even a lost node stays while its removal would break `survive=region`.
+    /// ones, and the leader last. But a node whose removal would break `survive=region` comes after all others.
     private Optional<NodeId> superfluous(PartitionId partition, PartitionState state, List<NodeId> wanted) {
         ReplicaSet set = state.established();
         return set.nodes().stream()

@@ -31,9 +31,9 @@ final class PresenceChecks {
     private final Map<RowKey, Hold> holds = new TreeMap<>();
     /// Keys of the checks that have ended since the last call of [#released].
     private final List<RowKey> ended = new ArrayList<>();
-    /// What the requests do next whose checks only wait for earlier ones.
+    /// The next step of each confirmed request that waits for an earlier check.
     private final Map<KeyWaits.Wait, Runnable> deferred = new LinkedHashMap<>();
-    /// Those of these steps that wait no longer.
+    /// The deferred steps that may run now.
     private final List<Runnable> due = new ArrayList<>();
 
     boolean isEmpty() {
