@@ -87,9 +87,10 @@ public final class RealSizeRun {
                 // The names of backups begin with their times.
                 String begun = BACKUPS + "/" + Instant.now().toString().replace(':', '-');
                 rounds.run();
-                if (backups.keys(BACKUPS).stream()
-                        .noneMatch(key -> key.endsWith("/BACKUP") && key.compareTo(begun) > 0))
-                    fail("no backup has been completed since the faults began");
+                boolean hasBackup = backups.keys(BACKUPS).stream()
+                        .anyMatch(key -> key.endsWith("/BACKUP") && key.compareTo(begun) > 0);
+                // A failed check ends the rounds, maybe before a backup was due.
+                if (!hasBackup && wrong.isEmpty()) fail("no backup has been completed since the faults began");
             } catch (IOException | IllegalStateException failure) {
                 fail(String.valueOf(failure.getMessage()));
             }

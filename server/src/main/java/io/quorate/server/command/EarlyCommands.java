@@ -52,6 +52,11 @@ public final class EarlyCommands implements EarlyClient.Service {
     }
 
     @Override
+    public Optional<Reply> refusalOfAll() {
+        return users.known().isEmpty() ? Optional.of(USERS_UNKNOWN) : Optional.empty();
+    }
+
+    @Override
     public Reply answer(EarlyClient client, byte[][] request) {
         String name = word(request, 0);
         if (changesLaterRequests(name, request)) client.forbidHandOver();

@@ -57,8 +57,11 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
         /// @param request the arguments, at least one
         Reply answer(EarlyClient client, byte[][] request);
 
-        /// The user of a new connection.
+        /// The user of a connection without a login. It may change when the node learns the users of its cluster.
         User firstUser();
+
+        /// The reply to all requests while the node does not know its users; empty once it does.
+        Optional<Reply> refusalOfAll();
 
         /// Checks a client's login against the present users, which may have come from the cluster since.
         Optional<User> logInAgain(EarlyClient client, byte[] password);
@@ -181,6 +184,7 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
     public void handlerAdded(ChannelHandlerContext context) {
         if (isAuthenticated() || loginSecondsMax == 0) return;
         Runnable check = () -> {
+            followUsers();
             if (!isAuthenticated() && !context.isRemoved()) context.close();
         };
         var timer = context.executor().schedule(check, loginSecondsMax, TimeUnit.SECONDS);
@@ -190,6 +194,7 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
+        followUsers();
         try {
             while (bytes.isReadable() && !encoder.isClosing() && !hasHadEnough()) {
                 input.load(bytes);
@@ -198,12 +203,25 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
                 bytes.skipBytes(input.consumed());
             }
         } catch (ProtocolException wrong) {
-            encoder.add(new Reply.Closing(Reply.error(wrong.why())));
+            closeWith(Reply.error(wrong.why()));
         } finally {
             bytes.release();
         }
-        if (hasHadEnough()) encoder.add(new Reply.Closing(Strangers.ENOUGH));
+        if (hasHadEnough()) closeWith(Strangers.ENOUGH);
         flush(context);
+    }
+
+    /// Gives a client without a login the user that a new connection would get now.
+    private void followUsers() {
+        if (password != null) return;
+        user = service.firstUser();
+        decoder.trust(isAuthenticated());
+    }
+
+    /// A node that does not know its users holds all clients to the limits of strangers. Its clients cannot help that,
+    /// so they get the error after which they try again.
+    private void closeWith(Reply error) {
+        encoder.add(new Reply.Closing(service.refusalOfAll().orElse(error)));
     }
 
     private void answer(byte[][] request) {

@@ -3,6 +3,7 @@ package io.quorate.server.users;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.server.QuorateCluster;
+import io.quorate.server.RunningNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ClusterUsersTest {
     private static final String NOAUTH = "-NOAUTH Authentication required.";
+    private static final String USERS_UNKNOWN = "-LOADING this node does not know the users";
 
     @TempDir
     private Path folder;
@@ -93,10 +95,28 @@ class ClusterUsersTest {
             cluster.stop(1);
             cluster.begin(0);
             assertThat(Line.ask(cluster.port(0), "AUTH old", "HELLO 3 AUTH default old", "PING", "SHUTDOWN"))
-                    .allMatch(reply -> reply.startsWith("-LOADING this node does not know the users"));
+                    .allMatch(reply -> reply.startsWith(USERS_UNKNOWN));
             cluster.start(1);
             assertThat(Line.ask(cluster.port(1), "AUTH old", "AUTH new", "AUTH anna a"))
                     .containsExactly("-WRONGPASS invalid username-password pair or user is disabled.", "+OK", "+OK");
+        }
+    }
+
+    @Test
+    void aNodeThatDoesNotKnowItsUsersAnswersLoadingToRequestsOfAnySizeAndNumber() throws Exception {
+        try (var cluster = QuorateCluster.start(2, folder, _ -> List.of())) {
+            assertThat(Line.ask(cluster.port(0), "ACL SETUSER anna on >a")).containsOnly("+OK");
+            cluster.stop(0);
+            cluster.stop(1);
+            cluster.begin(0);
+            String manyWords = "*11";
+            String longWord = "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$20000";
+            String unfinished = "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$9000\r\n" + "v".repeat(5_000);
+            for (String beginning : List.of(manyWords, longWord, unfinished))
+                assertThat(Line.ask(cluster.port(0), beginning).getFirst()).startsWith(USERS_UNKNOWN);
+            assertThat(RunningNode.talk(cluster.port(0), "PING\r\n".repeat(300)).lines())
+                    .isNotEmpty()
+                    .allMatch(reply -> reply.startsWith(USERS_UNKNOWN));
         }
     }
 }
