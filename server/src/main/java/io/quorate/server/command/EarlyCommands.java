@@ -7,7 +7,6 @@ import static io.quorate.core.command.Command.Category.FAST;
 import static io.quorate.core.command.Command.Category.SLOW;
 
 import io.quorate.core.acl.Account;
-import io.quorate.core.acl.Accounts;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.User;
@@ -48,19 +47,21 @@ public final class EarlyCommands implements EarlyClient.Service {
 
     @Override
     public User firstUser() {
-        return users.known().filter(Accounts::isOpen).isPresent() ? User.DEFAULT : User.ANONYMOUS;
+        return refusalOfAll().isEmpty() && users.accounts().isOpen() ? User.DEFAULT : User.ANONYMOUS;
     }
 
+    /// Only a node that serves checks the addresses for `protected-mode`. A request that began before still comes here.
     @Override
     public Optional<Reply> refusalOfAll() {
-        return users.known().isEmpty() ? Optional.of(USERS_UNKNOWN) : Optional.empty();
+        return users.known().isEmpty() || users.keepsOthersOut() ? Optional.of(USERS_UNKNOWN) : Optional.empty();
     }
 
     @Override
     public Reply answer(EarlyClient client, byte[][] request) {
         String name = word(request, 0);
         if (changesLaterRequests(name, request)) client.forbidHandOver();
-        if (users.known().isEmpty() && !name.equals("QUIT")) return USERS_UNKNOWN;
+        Optional<Reply> refusal = refusalOfAll();
+        if (refusal.isPresent() && !name.equals("QUIT")) return refusal.get();
         switch (name) {
             case "HELLO" -> {
                 return hello(client, request);

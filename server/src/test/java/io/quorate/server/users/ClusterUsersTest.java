@@ -119,4 +119,22 @@ class ClusterUsersTest {
                     .allMatch(reply -> reply.startsWith(USERS_UNKNOWN));
         }
     }
+
+    @Test
+    void inProtectedModeARequestThatSpansTheEndOfAStartIsNotCarriedOut() throws Exception {
+        List<String> settings = List.of("host=0.0.0.0", "cluster-secret=" + "s".repeat(32));
+        try (var cluster = QuorateCluster.start(2, folder, _ -> settings)) {
+            assertThat(Line.ask(cluster.port(0), "ACL SETUSER anna on >a")).containsOnly("+OK");
+            cluster.stop(0);
+            cluster.stop(1);
+            cluster.begin(0);
+            try (var early = new Line(cluster.port(0))) {
+                assertThat(early.ask("PING\r\n*1")).startsWith(USERS_UNKNOWN);
+                cluster.start(1);
+                while (!Line.ask(cluster.port(0), "PING").contains("+PONG")) {}
+                assertThat(early.ask("$8\r\nSHUTDOWN")).startsWith("-LOADING");
+                assertThat(early.ask("PING")).isEqualTo("+PONG");
+            }
+        }
+    }
 }
