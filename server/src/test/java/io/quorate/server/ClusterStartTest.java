@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +11,7 @@ import io.quorate.server.config.Sources;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,6 +150,28 @@ class ClusterStartTest {
                 .startsWith("%8\r\n")
                 .contains("\r\nloading:1\r\n");
         assertThat(node.awaitEnd()).isZero();
+    }
+
+    @Test
+    void aLoginFromBeforeTheUsersOfTheClusterGivesNoRightsOnceTheNodeServes(@TempDir Path second) throws Exception {
+        int own = FreePorts.next();
+        int other = FreePorts.next();
+        String join = "join=127.0.0.1:" + own + ",127.0.0.1:" + other;
+        List<Node> nodes = new ArrayList<>(List.of(start(join, "peer-port=" + own, "name=n1")));
+        try (var client =
+                new Socket(InetAddress.getLoopbackAddress(), nodes.getFirst().port())) {
+            client.getOutputStream().write("AUTH default any\r\n*1\r\n".getBytes(US_ASCII));
+            assertThat(client.getInputStream().readNBytes(5)).asString(US_ASCII).isEqualTo("+OK\r\n");
+            nodes.add(start(join, "peer-port=" + other, "name=n2", "user=default on >p +@all", "data=" + second));
+            for (Node node : nodes) node.awaitServing();
+            client.getOutputStream().write("$8\r\nSHUTDOWN\r\n".getBytes(US_ASCII));
+            assertThat(client.getInputStream().readAllBytes())
+                    .asString(US_ASCII)
+                    .startsWith("-LOADING ");
+        } finally {
+            nodes.forEach(Node::stop);
+            nodes.forEach(Node::awaitEnd);
+        }
     }
 
     @Test

@@ -30,6 +30,7 @@ public final class EarlyCommands implements EarlyClient.Service {
     private static final Reply NOAUTH = Reply.error("NOAUTH Authentication required.");
     private static final Reply USERS_UNKNOWN = Reply.error(
             "LOADING this node does not know the users of its cluster yet (it needs a majority of the nodes)");
+    private static final Reply LATE = Reply.error("LOADING this request began while the node was starting");
 
     private final Users users;
     private final Facts facts;
@@ -53,14 +54,16 @@ public final class EarlyCommands implements EarlyClient.Service {
     /// Only a node that serves checks the addresses for `protected-mode`. A request that began before still comes here.
     @Override
     public Optional<Reply> refusalOfAll() {
-        return users.known().isEmpty() || users.keepsOthersOut() ? Optional.of(USERS_UNKNOWN) : Optional.empty();
+        if (users.known().isEmpty()) return Optional.of(USERS_UNKNOWN);
+        return users.keepsOthersOut() ? Optional.of(LATE) : Optional.empty();
     }
 
     @Override
     public Reply answer(EarlyClient client, byte[][] request) {
         String name = word(request, 0);
         if (changesLaterRequests(name, request)) client.forbidHandOver();
-        Optional<Reply> refusal = refusalOfAll();
+        // Only the hand-over checks a login against the users that have come from the cluster since.
+        Optional<Reply> refusal = client.isLate() ? Optional.of(LATE) : refusalOfAll();
         if (refusal.isPresent() && !name.equals("QUIT")) return refusal.get();
         switch (name) {
             case "HELLO" -> {

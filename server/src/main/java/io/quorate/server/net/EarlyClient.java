@@ -60,7 +60,7 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
         /// The user of a connection without a login. It may change when the node learns the users of its cluster.
         User firstUser();
 
-        /// The reply to all requests while the node does not know its users; empty once it does.
+        /// The reply to all requests while the node cannot tell which clients to admit; else empty.
         Optional<Reply> refusalOfAll();
 
         /// Checks a client's login against the present users, which may have come from the cluster since.
@@ -138,6 +138,11 @@ public final class EarlyClient extends ChannelInboundHandlerAdapter {
         if (!ATTRIBUTES.containsKey(attribute) || !value.matches("[!-~]*")) return false;
         attributes.put(attribute, value);
         return true;
+    }
+
+    /// True if the node serves already, and only an unfinished request or reply delays the hand-over.
+    public boolean isLate() {
+        return successor != null;
     }
 
     /// Has the connection closed when the node begins to serve.

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The users of a cluster of real nodes.
@@ -121,8 +122,9 @@ class ClusterUsersTest {
     }
 
     @Test
+    @Timeout(300)
     void inProtectedModeARequestThatSpansTheEndOfAStartIsNotCarriedOut() throws Exception {
-        List<String> settings = List.of("host=0.0.0.0", "cluster-secret=" + "s".repeat(32));
+        List<String> settings = List.of("host=0.0.0.0", "cluster-secret=" + "s".repeat(32), "limits.login-timeout=0");
         try (var cluster = QuorateCluster.start(2, folder, _ -> settings)) {
             assertThat(Line.ask(cluster.port(0), "ACL SETUSER anna on >a")).containsOnly("+OK");
             cluster.stop(0);
@@ -131,7 +133,7 @@ class ClusterUsersTest {
             try (var early = new Line(cluster.port(0))) {
                 assertThat(early.ask("PING\r\n*1")).startsWith(USERS_UNKNOWN);
                 cluster.start(1);
-                while (!Line.ask(cluster.port(0), "PING").contains("+PONG")) {}
+                while (!Line.ask(cluster.port(0), "PING").contains("+PONG") && !Thread.interrupted()) {}
                 assertThat(early.ask("$8\r\nSHUTDOWN")).startsWith("-LOADING");
                 assertThat(early.ask("PING")).isEqualTo("+PONG");
             }
