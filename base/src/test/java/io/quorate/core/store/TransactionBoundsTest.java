@@ -1,5 +1,6 @@
 package io.quorate.core.store;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -178,5 +179,16 @@ class TransactionBoundsTest {
                                 new byte[1]);
                 })
                 .isInstanceOf(TooLargeException.class);
+    }
+
+    @Test
+    void theDeletionOfLongKeysCountsAsWrittenBytes() {
+        int keyBytes = 30_000;
+        List<Key> keys = IntStream.rangeClosed(0, (int) (RowMemory.COMMAND_BYTES_MAX / keyBytes / 2))
+                .mapToObj(i -> Key.of(ByteBuffer.allocate(keyBytes).putInt(i).array()))
+                .toList();
+        for (Key key : keys) fetched.add(key.head(), Head.string(new byte[1]).row());
+        keys.forEach(transaction()::erase);
+        assertThatThrownBy(() -> keys.forEach(transaction()::remove)).isInstanceOf(TooLargeException.class);
     }
 }

@@ -1,5 +1,9 @@
 package io.quorate.core.shard;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+import java.util.function.IntFunction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.command.Reply;
@@ -185,5 +189,27 @@ class ReplyMemoryTest {
             assertThat(leader.bytes()).isLessThan(LIMIT_BYTES + REPLY_BYTES_MAX);
         });
         assertThat(leader.bytes()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"BLPOP %s 0", "WATCH %s"})
+    void aLeaderRefusesForwardedRequestsForManyKeysWhileSuchRequestsFillItsMemory(String form) {
+        var cluster = new ShardCluster(Rules.ALL).lead(1, 1);
+        cluster.node(1).shard.replyMemory().limit(LIMIT_BYTES);
+        IntFunction<ClusterNode.Session> asking = keyCount -> {
+            String keys = IntStream.range(0, keyCount).mapToObj(i -> "{a}" + i).collect(Collectors.joining(" "));
+            ClusterNode.Session client = cluster.node(2).connectPlain();
+            client.say(form.formatted(keys));
+            cluster.rest();
+            return client;
+        };
+        ClusterNode.Session first = asking.apply((int) (2 * LIMIT_BYTES / Connection.NAME_BYTES));
+        assertThat(first.heard()).isSubsetOf("OK");
+        assertThat(asking.apply(17).lastHeard()).startsWith("OVERLOADED the leader of these keys has no memory");
+        assertThat(asking.apply(16).heard()).isSubsetOf("OK");
+
+        first.leave();
+        cluster.rest();
+        assertThat(asking.apply(17).heard()).isSubsetOf("OK");
     }
 }

@@ -23,7 +23,7 @@ final class DeclaredUsers {
     /// The bits of a [#mark] that depend only on the lines.
     private static final long LINES_BITS = -1L << 24;
 
-    /// The bits that every mark has. The change of a command carries a random number instead.
+    /// The bits that every mark has. The change of a command carries a random number without the highest.
     private static final long TAG_BITS = -1L << 52;
 
     /// The users of the lines, without `requirepass`.

@@ -1,5 +1,6 @@
 package io.quorate.core.shard.blocking;
 
+import io.quorate.core.shard.multi.Watches;
 import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 import static io.quorate.core.shard.request.Verdict.Signal.ROUTED;
 import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
@@ -30,9 +31,6 @@ import org.jspecify.annotations.Nullable;
 /// whether the client is still there.
 public final class RemoteWaiters {
     private static final Tag<Promise> STATE = new Tag<>();
-
-    /// A wait for so many keys is never refused for lack of memory.
-    private static final int FEW = 16;
 
     private static final Reply NO_ROOM = Reply.error("OVERLOADED the leader of these keys has no memory for more waits"
             + " (limits.clients-bytes), so wait for fewer keys: nothing was done");
@@ -97,12 +95,9 @@ public final class RemoteWaiters {
         return TAKEN;
     }
 
-    /// Each node bounds only the waits of its own clients, and those of all nodes may meet at one leader. The shard's
-    /// memory for clients is twice that for replies.
     private boolean lacksRoom(Request request, Reply.Blocked blocked) {
-        return blocked.rows().size() > FEW
-                && BlockingState.waitOf(request) == null
-                && keyWaits.bytes() > 2 * shard.gate().memory().bytesMax();
+        return BlockingState.waitOf(request) == null
+                && !Watches.hasRoom(blocked.rows().size(), keyWaits.bytes(), shard.gate().memory());
     }
 
     /// Gives a request the place that its client has kept, if it is the same one; else that client waits no more.

@@ -2,8 +2,7 @@
 /// carried out once, and never for a client whose node has seen it leave.
 ///
 /// May use `command`, `identity`, `lock`, `partition`, `rpc`, `rule`, `shard.env`, `shard.forwarding`, `shard.gc`,
-/// `shard.multi`,
-/// `shard.partition`, `shard.request`, `store`, `txn`, `wire`.
+/// `shard.multi`, `shard.partition`, `shard.request`, `store`, `txn`, `wire`.
 @NullMarked
 package io.quorate.core.shard.blocking;
 

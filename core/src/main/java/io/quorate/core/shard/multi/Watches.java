@@ -40,7 +40,7 @@ public final class Watches implements PartitionObserver {
 
     private static final long CARRIED_BYTES_MAX = ADOPTED_BYTES_MAX / 4;
 
-    /// A `WATCH` of so many keys is never refused for lack of memory.
+    /// A watch or wait of so many keys is never refused for lack of memory.
     private static final int FEW = 16;
 
     /// The watches that are not lost.
@@ -69,11 +69,17 @@ public final class Watches implements PartitionObserver {
         return Connection.NAME_BYTES + 2L * head.bytes().length;
     }
 
-    /// Refuses a large forwarded `WATCH` while the watches take the shard's memory for clients, which is twice
-    /// that for replies. Each node bounds only the watches of its own clients, and those of all nodes may meet at
-    /// one leader.
+    /// True if a leader may take a forwarded watch or wait. Each node bounds only those of its own clients, and
+    /// those of all nodes may meet at one leader. The shard's memory for clients is twice that for replies.
+    ///
+    /// @param heldBytes the memory of all watches, or of all waits
+    public static boolean hasRoom(int keyCount, long heldBytes, ReplyMemory replies) {
+        return keyCount <= FEW || heldBytes <= 2 * replies.bytesMax();
+    }
+
+    /// @throws Refusal if a forwarded `WATCH` finds no room
     void checkRoom(Connection connection, int keyCount) {
-        if (keyCount <= FEW || !connection.isNode() || bytes <= 2 * replies.bytesMax()) return;
+        if (!connection.isNode() || hasRoom(keyCount, bytes, replies)) return;
         throw new Refusal("OVERLOADED the leader of these keys has no memory for more watches (limits.clients-bytes):"
                 + " watch fewer keys, or try again later");
     }

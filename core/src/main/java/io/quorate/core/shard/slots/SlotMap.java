@@ -65,7 +65,7 @@ public interface SlotMap {
         return 0;
     }
 
-    /// The highest [#spanVersion].
+    /// The highest [#spanVersion] that this process has seen. It stays when that partition is dropped.
     default long spansIndex() {
         return 0;
     }
@@ -176,7 +176,8 @@ public interface SlotMap {
         return 1;
     }
 
-    /// The metadata's index when a table was last created, altered or dropped, or a span has moved.
+    /// The metadata's index when a table was last created, altered or dropped, or a span has moved. After a
+    /// restart it may be lower, as [#spansIndex]; a session then asks leaders until the next such change.
     default long tablesIndex() {
         return 0;
     }

@@ -37,7 +37,7 @@ public final class UserRequests {
         /// All users after the change.
         ///
         /// @param changesDefault whether a node that knows of no users would take a login that `default` loses
-        /// @param wish identifies the change in [UserList#wishes]; empty for a random number
+        /// @param wish identifies the change in [UserList#wishes]; empty for a random number that is not negative
         record Make(SortedMap<String, String> rulesByName, boolean changesDefault, OptionalLong wish) implements Plan {
             public Make(SortedMap<String, String> rulesByName, boolean changesDefault) {
                 this(rulesByName, changesDefault, OptionalLong.empty());
@@ -164,7 +164,7 @@ public final class UserRequests {
                     written,
                     List.copyOf(before.keySet()),
                     areAllInReach,
-                    make.wish().orElseGet(random::nextLong));
+                    make.wish().orElseGet(() -> random.nextLong() & Long.MAX_VALUE));
             it.proposal = new EditQueue.Proposal(change, change.version(), change.wish());
             proposer.accept(change);
             return null;
