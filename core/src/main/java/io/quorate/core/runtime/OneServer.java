@@ -68,13 +68,17 @@ final class OneServer implements WholeCluster {
     }
 
     @Override
-    public boolean hasOthers() {
-        return map.hasLevel(FeatureLevel.ONE_REDIS) && !listeners().isEmpty();
+    public boolean hasOthers(Others which) {
+        return map.hasLevel(FeatureLevel.ONE_REDIS) && !firstShardsOf(which).isEmpty();
     }
 
     @Override
-    public void askOthers(byte[][] request, Consumer<List<Reply>> then) {
-        clients.askAll(listeners().stream().map(ShardId::first).toList(), request, then);
+    public void askOthers(Others which, byte[][] request, Consumer<List<Reply>> then) {
+        clients.askAll(firstShardsOf(which), request, then);
+    }
+
+    private List<ShardId> firstShardsOf(Others which) {
+        return (which == Others.ALL ? others() : listeners().stream()).map(ShardId::first).toList();
     }
 
     @Override

@@ -21,13 +21,21 @@ public interface WholeCluster {
     /// @param then receives the reply, never inside the call
     void askNodeOf(long client, byte[][] request, Consumer<Reply> then);
 
-    /// True if [#askOthers] would ask a node.
-    boolean hasOthers();
+    /// The other nodes that a command about clients must reach.
+    enum Others {
+        /// Those that are not known to be down.
+        RUNNING,
+        /// Also those that seem down, because they may be cut off and still have clients.
+        ALL
+    }
 
-    /// Carries out a command about clients on all other nodes that are not known to be down.
+    /// True if [#askOthers] would ask a node.
+    boolean hasOthers(Others which);
+
+    /// Carries out a command about clients on other nodes.
     ///
     /// @param then see [io.quorate.core.clients.RemoteClients#askAll]
-    void askOthers(byte[][] request, Consumer<List<Reply>> then);
+    void askOthers(Others which, byte[][] request, Consumer<List<Reply>> then);
 
     /// Lets this node's clients take the invalidations for those of other nodes. Called once, at the start.
     void receiveRedirected(Redirections.Receivers receivers);

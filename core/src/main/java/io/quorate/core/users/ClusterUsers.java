@@ -35,6 +35,11 @@ public final class ClusterUsers {
             return false;
         }
 
+        /// False while the node starts, and has yet to learn the users or to apply its settings.
+        default boolean takesLogins() {
+            return true;
+        }
+
         /// Notes on the disk that the cluster has users. Called with each metadata that shows so.
         void markUsers(UserList users);
 

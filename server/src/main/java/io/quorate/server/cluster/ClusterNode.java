@@ -247,7 +247,7 @@ public final class ClusterNode implements PeerListener, Membership {
             healthWatch.look(env.monotonicNanos());
             isInMajority = node.hearsMajority() && node.hasMetadataUntil(env.monotonicNanos() - MAJORITY_NANOS);
         }
-        if (whenServing == null) readiness.look(node, links(), env.isClockChecked());
+        if (whenServing == null && parts.users().takesLogins()) readiness.look(node, links(), env.isClockChecked());
         if (isFirst() || readiness.whyNotReady().isPresent()) env.scheduleTick(BEAT_NANOS, this::beat);
     }
 

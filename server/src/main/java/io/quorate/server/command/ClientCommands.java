@@ -1,5 +1,6 @@
 package io.quorate.server.command;
 
+import io.quorate.core.runtime.WholeCluster.Others;
 import static io.quorate.core.command.Command.Flag.ADMIN;
 import static io.quorate.core.command.Command.Flag.LOADING;
 import static io.quorate.core.command.Command.Flag.NOSCRIPT;
@@ -296,6 +297,7 @@ final class ClientCommands {
         return ClientNodes.withOthers(
                 host,
                 execution,
+                Others.RUNNING,
                 execution.arguments(),
                 others -> new Reply.Verbatim(
                         "txt",
@@ -343,9 +345,11 @@ final class ClientCommands {
             Reply count = errorOr(others, Reply.integer(found.size() + sum(others)));
             return isClosing ? new Reply.Closing(count) : count;
         };
+        // Whoever ends the connections of a user relies on it that none is left.
+        Others which = filter.namesUser() ? Others.ALL : Others.RUNNING;
         return filter.id().isPresent()
                 ? total.apply(List.of())
-                : ClientNodes.withOthers(host, execution, execution.arguments(), total);
+                : ClientNodes.withOthers(host, execution, which, execution.arguments(), total);
     }
 
     /// The old form of `KILL`, for an address that no client of this node has.
@@ -354,6 +358,7 @@ final class ClientCommands {
         return ClientNodes.withOthers(
                 host,
                 execution,
+                Others.RUNNING,
                 request,
                 others -> sum(others) > 0 ? Reply.OK : errorOr(others, Reply.error("ERR No such client")));
     }
@@ -400,7 +405,7 @@ final class ClientCommands {
     }
 
     private Reply onOthersToo(Execution execution) {
-        return ClientNodes.withOthers(host, execution, execution.arguments(), others -> errorOr(others, Reply.OK));
+        return ClientNodes.withOthers(host, execution, Others.RUNNING, execution.arguments(), others -> errorOr(others, Reply.OK));
     }
 
     private Reply unblock(Execution execution, Totals all) {

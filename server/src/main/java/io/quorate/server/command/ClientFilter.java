@@ -78,6 +78,10 @@ final class ClientFilter {
         return wantedId;
     }
 
+    boolean namesUser() {
+        return filters.containsKey("USER");
+    }
+
     /// @param self the calling client; null if it belongs to another node
     boolean fits(ClientConnection client, @Nullable ClientConnection self) {
         if (client == self && skipsSelf) return false;

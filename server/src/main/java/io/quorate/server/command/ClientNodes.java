@@ -1,5 +1,6 @@
 package io.quorate.server.command;
 
+import io.quorate.core.runtime.WholeCluster.Others;
 import io.quorate.core.command.Caller;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reply;
@@ -39,20 +40,20 @@ final class ClientNodes {
     }
 
     /// True if a command covers the clients of other nodes too. On the direct port it does not, as in Redis Cluster.
-    private static boolean coversOthers(Host host, Execution execution) {
+    private static boolean coversOthers(Host host, Execution execution, Others which) {
         return own(execution.caller()).isPresent()
                 && !execution.caller().seesCluster()
-                && host.wholeCluster().filter(WholeCluster::hasOthers).isPresent();
+                && host.wholeCluster().filter(cluster -> cluster.hasOthers(which)).isPresent();
     }
 
     /// Has the other nodes carry out a request too, if the command [covers them][#coversOthers].
     ///
     /// @param merge makes the reply from those of the other nodes, which may be none
-    static Reply withOthers(Host host, Execution execution, byte[][] request, Function<List<Reply>, Reply> merge) {
+    static Reply withOthers(Host host, Execution execution, Others which, byte[][] request, Function<List<Reply>, Reply> merge) {
         Reply alone = merge.apply(List.of());
-        if (!coversOthers(host, execution)) return alone;
+        if (!coversOthers(host, execution, which)) return alone;
         WholeCluster cluster = host.wholeCluster().orElseThrow();
-        return later(execution, alone, then -> cluster.askOthers(request, all -> then.accept(merge.apply(all))));
+        return later(execution, alone, then -> cluster.askOthers(which, request, all -> then.accept(merge.apply(all))));
     }
 
     /// A reply that needs other nodes. They are asked once the run counts, and its writes are acknowledged.

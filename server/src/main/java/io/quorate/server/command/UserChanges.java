@@ -142,7 +142,7 @@ final class UserChanges {
                 () -> loading(configuration),
                 loaded -> make(
                         client,
-                        loaded.edit(),
+                        host.users().areOutdated(loaded.lines()) ? UserChanges::refuseOldFile : loaded.edit(),
                         Optional.of(loaded.lines()),
                         _ -> {
                             written(loaded.lines());
@@ -150,6 +150,11 @@ final class UserChanges {
                         },
                         answer -> later.complete(answer))));
         return later;
+    }
+
+    private static Accounts refuseOldFile(Accounts users) {
+        throw new Refusal("ERR no user has changed, because this node's aclfile is older than the one that another node"
+                + " has applied: give this node the newer file, or send ACL LOAD to that node");
     }
 
     private record Loaded(List<UserLine> lines, UnaryOperator<Accounts> edit) {}

@@ -31,6 +31,8 @@ public final class RedisConf {
     private static final Pattern WORD =
             Pattern.compile("\"((?:[^\"\\\\]++|\\\\.)*+)\"|'((?:[^'\\\\]++|\\\\.)*+)'|([^\\s\"']\\S*)");
 
+    private static final Pattern QUOTED_NAME = Pattern.compile("^([\"'])([^\"'\\s]+)\\1");
+
     private static final Pattern ESCAPE = Pattern.compile("\\\\(x\\p{XDigit}{2}|.)");
 
     /// In redis.conf `1k` is 1,000 bytes, and `1kb` 1,024.
@@ -41,10 +43,10 @@ public final class RedisConf {
             "client-query-buffer-limit", "limits.request-bytes",
             "cluster-announce-ip", "advertise");
 
-    /// Directives that keep clients out, bound them or keep writes safe, and so are never dropped.
+    /// Directives that keep clients out, bound them, or keep their writes and events, and so are never dropped.
     private static final Pattern PROTECTING = Pattern.compile("requirepass|aclfile|acl-pubsub-default|rename-command"
             + "|include|loadmodule|bind|port|protected-mode|socket-mark-id|maxclients|maxmemory|proto-max-bulk-len"
-            + "|client-query-buffer-limit|(replica|slave)of|min-(replicas|slaves)-to-write"
+            + "|notify-keyspace-events|client-query-buffer-limit|(replica|slave)of|min-(replicas|slaves)-to-write"
             + "|tls-(?!session-|client-|dh-params|prefer-server|auth-clients-user|auto-reload).*");
 
     private static final Pattern DATABASE_RULE = Pattern.compile("(?i)(?<=[\\s(])(db=[0-9,]*|resetdbs)(?=[\\s)]|$)");
@@ -231,7 +233,9 @@ public final class RedisConf {
         });
     }
 
-    private void take(String place, String line) {
+    private void take(String place, String written) {
+        // Redis reads the name as it reads any other word, so it may be in quotes.
+        String line = QUOTED_NAME.matcher(written).replaceFirst(name -> Matcher.quoteReplacement(unescaped(name.group(2))));
         String directive = line.split("\\s", 2)[0].toLowerCase(Locale.ROOT);
         boolean mayBeSecret =
                 directive.matches(".*(auth|pass|secret).*|sentinel|user") && !directive.equals("tls-auth-clients");

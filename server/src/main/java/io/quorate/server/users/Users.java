@@ -278,6 +278,7 @@ public final class Users {
             then.run();
             return;
         }
+        if (isEdited) keepOnceTaken(joined, baseline.orElseThrow().version());
         // A first password needs all nodes. Were this node to wait for them, a rolling restart with one node down
         // would leave no node that serves. So it goes by its own password, and tries again once it is open.
         int attempts = baseline.filter(Baseline::isNew).isPresent() ? NEW_NODE_ATTEMPTS : 1;
@@ -286,6 +287,14 @@ public final class Users {
             List<String> names = differing(before, accounts());
             if (!names.isEmpty()) NodeLog.info("users.applied", "users", names, "why", "this node's settings");
             if (!refusesOtherFounder(joined)) then.run();
+        });
+    }
+
+    /// Notes the settings as applied when their change is committed. The node may be stopped while it waits for the
+    /// confirmations, and its next start must not take its own edit for one that it has missed.
+    private void keepOnceTaken(ClusterUsers joined, long sinceVersion) {
+        onChange(() -> {
+            if (!isKnown && joined.hasTaken(declared.mark(), sinceVersion)) keep(declared.baseline(joined.version()));
         });
     }
 
@@ -352,7 +361,8 @@ public final class Users {
             if (newest.equals(joined.lastTaken(mark -> DeclaredUsers.haveSameLines(mark, known), since))) return false;
         }
         refuse.accept("the users of this node's settings were edited again after an edit that it has missed"
-                + " (give these lines to a running node, send it ACL LOAD or restart it, and start this one again)");
+                + " (give these lines to a running node, send it ACL LOAD or restart it, and start this one again;"
+                + " or start this one once with the lines of that edit)");
         return true;
     }
 
@@ -485,6 +495,16 @@ public final class Users {
                                 Reply.error("UNCERTAIN the change holds only until a restart, because " + UNSTORED)));
     }
 
+    /// True if these lines are an old copy: this node has had them all along, and another node has applied newer ones.
+    public boolean areOutdated(List<UserLine> lines) {
+        ClusterUsers joined = cluster;
+        var read = new DeclaredUsers(lines, configuration);
+        if (joined == null || first.baseline.filter(its -> !read.hasNewLines(its)).isEmpty()) return false;
+        OptionalLong own = joined.lastTaken(mark -> DeclaredUsers.haveSameLines(mark, read.mark()), 0);
+        return own.isPresent()
+                && joined.lastTaken(DeclaredUsers::hasLines, own.getAsLong()).isPresent();
+    }
+
     /// Learns that the `aclfile` has these lines, which are applied: the next start of a node must not take them for an
     /// edit. The copy of any shard may be called; that of the first shard acts.
     public void written(List<UserLine> lines) {
@@ -546,6 +566,11 @@ public final class Users {
         @Override
         public boolean isGuarded() {
             return Users.this.isGuarded();
+        }
+
+        @Override
+        public boolean takesLogins() {
+            return isKnown;
         }
 
         @Override

@@ -88,6 +88,15 @@ class RedisConfTest {
                 .contains("default", ">päss");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"\"%s\"", "'%s'"})
+    void theNameOfADirectiveMayBeInQuotes(String quoted) throws IOException {
+        assertThat(translated(quoted.formatted("requirepass") + " a").get(Keys.REQUIREPASS)).isEqualTo("a");
+        assertThat(translated(quoted.formatted("user") + " default off").userLines()).hasSize(1);
+        assertThatThrownBy(() -> translated(quoted.formatted("rename-command") + " FLUSHALL \"\""))
+                .hasMessageContaining("line 1: rename-command");
+    }
+
     @Test
     void aProtectionIsNeverDropped() {
         assertThatThrownBy(() -> translated("requirepass \"open"))
@@ -110,6 +119,7 @@ class RedisConfTest {
                 "tls-ca-cert-dir /etc/ssl",
                 "acl-pubsub-default none",
                 "maxmemory 1x",
+                "notify-keyspace-events KEAoc",
                 "maxclients many",
                 "bind 127.0.0.1 ::*",
                 "include nowhere/*.conf"

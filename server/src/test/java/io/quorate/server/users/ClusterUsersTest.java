@@ -1,5 +1,6 @@
 package io.quorate.server.users;
 
+import java.util.function.IntFunction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -175,6 +176,32 @@ class ClusterUsersTest {
             cluster.start(2);
             assertThat(Line.ask(cluster.port(2), "AUTH dan other", "AUTH eve e", "AUTH dan d"))
                     .containsExactly(WRONG, WRONG, "+OK");
+        }
+    }
+
+    @Test
+    @Timeout(300)
+    void aRevocationIsNeitherUndoneByAnOldFileNorTakenForDoneWhileANodeIsAway() throws Exception {
+        String admin = "user default off\nuser admin on >a ~* &* +@all\n";
+        IntFunction<Path> file = node -> folder.resolve("users-" + node + ".acl");
+        for (int node = 0; node < 3; node++) Files.writeString(file.apply(node), admin + "user bo on >b\n");
+        try (var cluster = QuorateCluster.start(3, folder, node -> List.of("aclfile=" + file.apply(node)))) {
+            Files.writeString(file.apply(0), admin);
+            assertThat(Line.ask(cluster.port(0), "AUTH admin a", "ACL LOAD")).containsOnly("+OK");
+            restart(cluster, 1);
+            assertThat(Line.ask(cluster.port(1), "AUTH admin a", "ACL LOAD").getLast())
+                    .startsWith("-ERR no user has changed, because this node's aclfile is older");
+            assertThat(Line.ask(cluster.port(1), "AUTH bo b")).containsExactly(WRONG);
+            Files.writeString(file.apply(1), admin);
+            assertThat(Line.ask(cluster.port(1), "AUTH admin a", "ACL LOAD")).containsOnly("+OK");
+
+            cluster.stop(2);
+            // Until the node is known to be down, any such command answers -UNCERTAIN.
+            String reply;
+            do reply = Line.ask(cluster.port(0), "AUTH admin a", "CLIENT KILL TYPE pubsub").getLast();
+            while (!reply.equals(":0"));
+            assertThat(Line.ask(cluster.port(0), "AUTH admin a", "CLIENT KILL USER default").getLast())
+                    .startsWith("-UNCERTAIN node n3 does not answer");
         }
     }
 
