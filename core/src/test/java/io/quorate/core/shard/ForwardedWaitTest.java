@@ -1,5 +1,7 @@
 package io.quorate.core.shard;
 
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.identity.NodeId;
@@ -171,6 +173,20 @@ class ForwardedWaitTest {
         assertThat(first.heard()).containsExactly("[list, a]");
         assertThat(second.heard()).containsExactly("[list, b]");
         assertThat(newcomer.heard()).containsExactly("1", "nil", "1", "0", "1", "[list, c]");
+    }
+
+    /// The newcomer first waits for the question to the other node, and then for the waiter's read from disk.
+    @Test
+    void noNewcomerOvertakesAClientOfAnotherNodeThatReadsRows() {
+        var waiting = waitingAt(2, "BZPOPMIN set 0");
+        cluster.node(1).store.isWarm = false;
+        String members = IntStream.range(0, 300).mapToObj(i -> " " + i + " m" + i).collect(Collectors.joining());
+        cluster.node(1).connectPlain().say("ZADD set" + members);
+        cluster.work(1);
+        var newcomer = cluster.node(1).connectPlain().say("ZCARD set");
+        cluster.rest();
+        assertThat(newcomer.heard()).containsExactly("299");
+        assertThat(waiting.lastHeard()).contains("m0");
     }
 
     @Test

@@ -150,9 +150,11 @@ public final class BlockingRequests implements PartitionObserver {
         List<Key> keys = request.isExec()
                 ? MultiState.writtenKeys(request)
                 : request.invocation().keys();
-        boolean isHeld = checks.holdsUp(request, keys)
-                || turns.guests.holdsUp(request)
-                || !state.hasGivenWay && keyWaits.holdsUp(request.connection(), keys);
+        boolean isHeld = checks.holdsUp(request, keys) || turns.guests.holdsUp(request);
+        if (!isHeld && !state.hasAwaitedRead) {
+            isHeld = keyWaits.holdsUp(request.connection(), keys);
+            state.hasAwaitedRead = isHeld;
+        }
         state.hasGivenWay |= isHeld;
         return isHeld ? new Verdict.Wait(WaitReason.KEYS) : CONTINUE;
     }

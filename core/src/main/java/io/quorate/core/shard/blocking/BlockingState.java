@@ -15,6 +15,8 @@ final class BlockingState {
     /// True if the request has waited once for another one to take data. It does not wait again: under constant writes
     /// there might always be a next one.
     boolean hasGivenWay;
+    /// As [#hasGivenWay], for a waiter that reads rows. That may be the same waiter, after its node has answered.
+    boolean hasAwaitedRead;
     /// True if the request has waited in vain under `ONCE`: if it finds nothing once more, that is its reply.
     boolean isLastRun;
     /// The reason why this node does not carry the request out; answered if no other node does, either.
