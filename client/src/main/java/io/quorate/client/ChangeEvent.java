@@ -20,8 +20,7 @@ import java.util.function.Function;
 /// @param firstId after a `PATCH` of a stream, its first entry: all earlier ones are gone. Empty if it has none
 /// @param flushed the keys that a `FLUSH` deletes
 /// @param fieldDeadlines fields of a hash, each followed by its expiry time in milliseconds since 1970. A `PUT`
-///     has all
-///     fields that expire. A `PATCH` has those whose time has changed, with nil if a field no longer has one
+///     has all fields that expire. A `PATCH` has those whose time has changed, with nil for a removed time
 public record ChangeEvent(
         Stamp stamp,
         Kind kind,

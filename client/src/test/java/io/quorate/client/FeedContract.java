@@ -146,25 +146,42 @@ abstract class FeedContract {
         String words = IntStream.range(0, 2_400).mapToObj(i -> " " + i).collect(Collectors.joining());
         write("HSET moved:{h}1" + words, "RPUSH moved:{l}1" + words, "SADD moved:{e}1" + words);
         write("ZADD moved:{z}1" + words, "SET moved:{s}1 " + "s".repeat(7_000), "APPEND moved:{s}1 s");
-        for (String tag : List.of("h", "l", "e", "z", "s")) {
+        write(IntStream.rangeClosed(1, 2_400)
+                .mapToObj(i -> "XADD moved:{x}1 " + i + " f v")
+                .toArray(String[]::new));
+        for (String tag : List.of("h", "l", "e", "z", "s", "x")) {
             String key = "moved:{" + tag + "}";
             ChangeQuery query = fromNow("moved");
             write("RENAME " + key + "1 " + key + "2");
             write("COPY " + key + "2 moved:copy REPLACE");
             write("RENAME moved:copy moved:" + tag);
+            byte[] dump = client().read("DUMP", key + 2).bytes();
+            client().write("RESTORE", key + 3, 0, dump).orThrow();
+            write("MOVE " + key + "3 1");
 
-            assertThat(events(query))
-                    .filteredOn(event -> event.kind() != ChangeEvent.Kind.DEL)
-                    .extracting(event -> event.kind() + " "
-                            + (tag.equals("s")
-                                    ? event.value().bytes().length
-                                    : event.value().list().size()))
-                    .hasSize(3)
-                    .containsOnly(tag.equals("s") ? "PUT 7001" : "PUT 2400");
+            assertThat(sizes(query)).hasSize(5).containsOnly(tag.equals("s") ? "PUT 7001" : "PUT 2400");
         }
         ChangeQuery query = fromNow("moved");
-        write("SUNIONSTORE moved:union moved:e moved:{e}2");
-        assertThat(events(query).getFirst().value().list()).hasSize(2_400);
+        for (String line : List.of(
+                "SUNIONSTORE moved:to moved:e moved:{e}2",
+                "SINTERSTORE moved:to moved:e moved:{e}2",
+                "ZUNIONSTORE moved:to 1 moved:e",
+                "SORT moved:l STORE moved:to",
+                "ZRANGESTORE moved:to moved:z 0 -1")) write(line);
+        assertThat(sizes(query)).containsExactly("PUT 2400", "PUT 2400", "PUT 4800", "PUT 2400", "PUT 2400");
+    }
+
+    /// The kind and the size of the value, for each event but the deletions.
+    private List<String> sizes(ChangeQuery query) {
+        return events(query).stream()
+                .filter(event -> event.kind() != ChangeEvent.Kind.DEL)
+                .map(event -> event.kind() + " "
+                        + (event.value().isNil()
+                                ? 0
+                                : event.type().equals("string")
+                                        ? event.value().bytes().length
+                                        : event.value().list().size()))
+                .toList();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorate.core.rdb;
 
+import io.quorate.core.collection.StreamEntry;
 import io.quorate.core.collection.StreamPart;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -88,42 +89,53 @@ public final class Dump {
         return form == Form.HASH_WITH_TIMES || form == Form.HASH_WITH_TIMES_LISTPACK || form == Form.HASH_OF_VALKEY;
     }
 
+    /// The size of a value without compression. A field with its value counts once, and so does each part of a
+    /// stream.
+    public record Size(long count, long bytes) {}
+
     /// Checks that [#elements()] can be read to their end, that there is at least one, and that no name occurs
     /// twice. Of a stream, checks [#streamParts()].
     ///
     /// @throws MalformedException if a check fails
-    public void check() {
+    public Size check() {
+        long count = 0;
+        long bytes = 0;
         if (form.kind() == Form.Kind.STREAM) {
-            for (Iterator<StreamPart> parts = streamParts(); parts.hasNext(); ) parts.next();
-            return;
+            for (Iterator<StreamPart> parts = streamParts(); parts.hasNext(); count++) {
+                if (!(parts.next() instanceof StreamPart.Entry(StreamEntry entry))) continue;
+                for (byte[] field : entry.fields()) bytes += field.length;
+            }
+            return new Size(count, bytes);
         }
         Elements elements = elements();
         if (!elements.hasNext()) throw new MalformedException("an empty collection");
         boolean areNames = form.kind() != Form.Kind.STRING && form.kind() != Form.Kind.LIST;
         var repetition = new Repetition();
-        while (elements.hasNext()) {
-            byte[] element = nextElement(elements);
+        for (; elements.hasNext(); count++) {
+            byte[] element = elements.next();
+            bytes += element.length + skipValue(elements);
             if (areNames) repetition.add(element);
         }
         Set<Long> suspects = repetition.suspects();
-        if (suspects.isEmpty()) return;
+        var size = new Size(count, bytes);
+        if (suspects.isEmpty()) return size;
         var lineup = new Repetition.Lineup(suspects);
         for (Elements again = elements(); again.hasNext(); ) {
-            if (lineup.hasSeen(nextElement(again))) throw new MalformedException("a duplicate element");
+            if (lineup.hasSeen(again.next())) throw new MalformedException("a duplicate element");
+            skipValue(again);
         }
+        return size;
     }
 
-    /// @return the element without its value or score
-    private byte[] nextElement(Elements elements) {
-        byte[] element = elements.next();
-        if (form.kind() == Form.Kind.HASH) {
-            elements.next();
-            elements.deadlineMillis();
-        }
+    /// Reads the value or the score of the last element, and returns the length of a value.
+    private int skipValue(Elements elements) {
         if (form.kind() == Form.Kind.SORTED_SET && Double.isNaN(elements.nextScore())) {
             throw new MalformedException("a score that is not a number");
         }
-        return element;
+        if (form.kind() != Form.Kind.HASH) return 0;
+        int length = elements.next().length;
+        elements.deadlineMillis();
+        return length;
     }
 
     /// All parts of a stream, from the first on.

@@ -94,7 +94,7 @@ public final class Building implements Continuation {
         if (!sources.isEmpty()
                 && plan.key().head().equals(plan.keys().getLast().head())
                 && fitsEvent(transaction, limits, sources, plan.key()))
-            return new Building(body, plan, before, Integer.MAX_VALUE).goOn(execution, Long.MAX_VALUE);
+            return whole(execution, body, plan);
         boolean mayBeAlone = execution.isAlone() || execution.isShared();
         if (!mayBeAlone && !limits.areForOneTurn()) {
             boolean spans = transaction.spansPartitions();
@@ -112,12 +112,21 @@ public final class Building implements Continuation {
         return new Building(body, plan, before, countMax).goOn(execution, (long) FIRST_PIECES * countMax);
     }
 
-    /// True if a key has a change feed, and a value that is made from some sources is small enough for its
-    /// event.
+    /// Builds a value in one piece.
+    public static Reply whole(Execution execution, Command.Body body, Plan plan) {
+        return new Building(body, plan, prefixes(execution.transaction(), plan.keys()), Integer.MAX_VALUE)
+                .goOn(execution, Long.MAX_VALUE);
+    }
+
+    /// True if so many elements, with so many bytes in all, are few enough for an event.
+    public static boolean fitsEvent(CommandLimits limits, long count, long bytes) {
+        return count + bytes / ELEMENT_BYTES <= (long) EVENT_PIECES * limits.rowsPerTurnMax();
+    }
+
+    /// True if a key has a change feed, and a value from some sources is small enough for its event.
     public static boolean fitsEvent(Transaction transaction, CommandLimits limits, List<Key> sources, Key key) {
         return transaction.hasFeed(key)
-                && elementCount(transaction, sources, prefixes(transaction, sources))
-                        <= (long) EVENT_PIECES * limits.rowsPerTurnMax();
+                && fitsEvent(limits, elementCount(transaction, sources, prefixes(transaction, sources)), 0);
     }
 
     /// Builds a collection that replaces the value of its key, and replies with the number of elements.

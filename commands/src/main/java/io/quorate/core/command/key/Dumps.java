@@ -162,7 +162,8 @@ public final class Dumps {
             long deadlineMillis = options.deadlineMillis(execution);
             byte[] payload = execution.argument(3);
             if (!Dump.isWhole(payload)) throw new Refusal("ERR DUMP payload version or checksum are wrong");
-            Dump dump = readable(payload);
+            Checked checked = readable(payload);
+            Dump dump = checked.dump();
             if (dump.form().kind() == Form.Kind.STREAM) Streams.requireStreams(execution);
             if (dump.hasTimes()) FieldExpiry.requireTimes(execution);
             if (Deadlines.hasCome(deadlineMillis, execution)) {
@@ -174,18 +175,22 @@ public final class Dumps {
                 options.use().ifPresent(use -> last.keyUses().give(use));
                 return Reply.OK;
             });
-            return Building.of(execution, limits, this, plan);
+            Dump.Size size = checked.size();
+            return transaction.hasFeed(key) && Building.fitsEvent(limits, size.count(), size.bytes())
+                    ? Building.whole(execution, this, plan)
+                    : Building.of(execution, limits, this, plan);
         }
     }
 
+    private record Checked(Dump dump, Dump.Size size) {}
+
     /// Checks the whole payload before it is used: a refusal halfway would leave rows behind.
-    private static Dump readable(byte[] payload) {
+    private static Checked readable(byte[] payload) {
         String foreign = Dump.foreign(payload);
         if (foreign != null) throw new Refusal("ERR Bad data format: " + foreign + ", which cannot be kept here");
         try {
             Dump dump = Dump.of(payload);
-            dump.check();
-            return dump;
+            return new Checked(dump, dump.check());
         } catch (MalformedException _) {
             if (!Dump.isNewer(payload)) throw new Refusal("ERR Bad data format");
             throw new Refusal("ERR Bad data format: written in RDB version " + Dump.version(payload)
