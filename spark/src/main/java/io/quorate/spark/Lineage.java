@@ -1,5 +1,6 @@
 package io.quorate.spark;
 
+import io.quorate.spark.read.Snapshots;
 import io.quorate.spark.store.Keys;
 import io.quorate.spark.value.Doubt;
 import io.quorate.spark.value.Doubt.Use;
@@ -13,7 +14,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.spark.Dependency;
 import org.apache.spark.rdd.RDD;
-import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.catalyst.plans.logical.Aggregate;
 import org.apache.spark.sql.catalyst.plans.logical.LogicalPlan;
 import org.apache.spark.sql.catalyst.plans.logical.OverwriteByExpression;
@@ -21,7 +21,6 @@ import org.apache.spark.sql.catalyst.plans.logical.V2WriteCommand;
 import org.apache.spark.sql.execution.ExternalRDD;
 import org.apache.spark.sql.execution.LogicalRDD;
 import org.apache.spark.sql.execution.QueryExecution;
-import org.apache.spark.sql.execution.SQLExecution;
 import org.apache.spark.sql.execution.command.DataWritingCommand;
 import org.apache.spark.sql.execution.datasources.v2.DataSourceRDD;
 import org.apache.spark.sql.execution.datasources.v2.DataSourceV2Relation;
@@ -44,9 +43,7 @@ final class Lineage {
     }
 
     static Lineage ofRunningJob() {
-        String id = SparkSession.active().sparkContext().getLocalProperty(SQLExecution.EXECUTION_ID_KEY());
-        QueryExecution running = id == null ? null : SQLExecution.getQueryExecution(Long.parseLong(id));
-        return new Lineage(running == null ? null : running.analyzed());
+        return new Lineage(Snapshots.running().map(QueryExecution::analyzed).orElse(null));
     }
 
     /// The check of each inferred column that the query needs from a table. It refuses a use that depends on a

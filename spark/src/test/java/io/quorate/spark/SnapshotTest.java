@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -60,6 +61,23 @@ class SnapshotTest {
         rig.run("HSET", "planned:1", "n", "2");
 
         assertThat(Rig.lines(rows)).containsExactly("1,2");
+    }
+
+    @Test
+    @Tag("essential")
+    void eachActionOnAFrameTakesItsOwnSnapshot() {
+        rig.create("again");
+        rig.run("HSET", "again:1", "n", "1");
+        var rows = rig.reader("again").load().where("n > 0");
+        var counted = rows.groupBy("n").count().join(rows, "n");
+        assertThat(Rig.lines(rows)).containsExactly("1,1");
+        assertThat(Rig.lines(counted)).containsExactly("1,1,1");
+
+        rig.run("HSET", "again:2", "n", "1");
+        assertThat(Rig.lines(rows)).containsExactly("1,1", "2,1");
+        assertThat(Rig.lines(counted)).as("Spark keeps the counts").containsExactly("1,1,1");
+        rig.run("DEL", "again:1");
+        assertThat(Rig.lines(rows)).containsExactly("2,1");
     }
 
     private void transfer(AtomicBoolean isOver) {

@@ -1,5 +1,6 @@
 package io.quorate.spark.read;
 
+import io.quorate.client.QuorateException;
 import io.quorate.client.Row;
 import io.quorate.client.RowCounts;
 import io.quorate.client.Split;
@@ -37,15 +38,29 @@ final class PieceReader implements PartitionReader<InternalRow> {
     /// Bytes of the splits that are closed.
     private long byteCount;
 
-    PieceReader(Query query, Piece piece) {
+    PieceReader(Query query, List<Split> splits) {
         this.query = query;
         decoder = new Decoder(query);
-        splits = new ArrayDeque<>(piece.splits());
+        this.splits = new ArrayDeque<>(splits);
         lease = Lease.of(query.options());
     }
 
     @Override
     public boolean next() {
+        try {
+            return read();
+        } catch (QuorateException failed) {
+            if (!String.valueOf(failed.getMessage()).contains("lacks the snapshot")) throw failed;
+            throw new IllegalStateException(
+                    "the snapshot of " + query.options().keys() + " is gone: a node keeps only 16, each"
+                            + " until it has been idle for ten minutes. Run the query again from a new frame, such as"
+                            + " select(\"*\") of this one, after unpersist() if it is cached; or read with the option"
+                            + " snapshot=false",
+                    failed);
+        }
+    }
+
+    private boolean read() {
         boolean isCount = query.countColumns() > 0;
         if (returnedCount >= (isCount ? 1 : query.limit())) return false;
         returnedCount++;

@@ -10,12 +10,15 @@ import io.quorate.client.Selection;
 import io.quorate.client.Split;
 import io.quorate.spark.store.Keys;
 import io.quorate.spark.store.Lease;
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import org.apache.spark.TaskContext;
 import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.catalyst.InternalRow;
 import org.apache.spark.sql.connector.metric.CustomMetric;
@@ -25,11 +28,18 @@ import org.apache.spark.sql.connector.read.PartitionReader;
 import org.apache.spark.sql.connector.read.PartitionReaderFactory;
 import org.apache.spark.sql.connector.read.Statistics;
 import org.apache.spark.sql.connector.read.SupportsReportStatistics;
+import org.apache.spark.sql.execution.QueryExecution;
+import org.apache.spark.sql.execution.SQLExecution;
+import org.apache.spark.sql.execution.SparkPlan;
+import org.apache.spark.sql.execution.adaptive.AdaptiveSparkPlanExec;
+import org.apache.spark.sql.execution.columnar.InMemoryTableScanExec;
+import org.apache.spark.sql.execution.exchange.Exchange;
 import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructType;
 import org.apache.spark.unsafe.types.UTF8String;
 import org.jspecify.annotations.Nullable;
+import scala.jdk.javaapi.CollectionConverters;
 
 /// Divides a query into pieces that follow the store's partitions, on the driver.
 final class Scanning implements SupportsReportStatistics, Batch {
@@ -39,20 +49,33 @@ final class Scanning implements SupportsReportStatistics, Batch {
 
     private static final Set<Condition.Test> BOUNDS = EnumSet.range(Condition.Test.LESS, Condition.Test.STARTS_WITH);
 
-    private record Readers(Query query) implements PartitionReaderFactory {
+    /// The splits of each piece in a further action on a frame.
+    ///
+    /// @param execution the id of that action
+    private record Renewal(String execution, List<List<Split>> splits) implements Serializable {}
+
+    /// Spark makes this factory once, and sends it to the executors anew for each action.
+    private record Readers(Query query, AtomicReference<@Nullable Renewal> renewal) implements PartitionReaderFactory {
         @Override
-        public PartitionReader<InternalRow> createReader(InputPartition piece) {
-            return new PieceReader(query, (Piece) piece);
+        public PartitionReader<InternalRow> createReader(InputPartition partition) {
+            var piece = (Piece) partition;
+            Renewal newest = renewal.get();
+            String execution = TaskContext.get().getLocalProperty(SQLExecution.EXECUTION_ID_KEY());
+            return newest != null && newest.execution().equals(execution)
+                    ? new PieceReader(query, newest.splits().get(piece.index()))
+                    : new PieceReader(query, piece.splits());
         }
     }
 
     private final Query query;
+    private final AtomicReference<@Nullable Renewal> renewal = new AtomicReference<>();
     private @Nullable Size size;
-
     /// The pieces, and the action that they were planned for. Spark asks again whenever it revises its plan.
     private InputPartition[] planned = {};
 
     private @Nullable String plannedFor;
+    /// The id of the plan that this action has run; -1 for none.
+    private long planId = -1;
 
     Scanning(Query query) {
         this.query = query;
@@ -77,8 +100,11 @@ final class Scanning implements SupportsReportStatistics, Batch {
         return schema;
     }
 
+    /// Spark reuses the pieces when a frame is collected again. It tells a scan nothing of such an action, but
+    /// describes the plan before each.
     @Override
     public String description() {
+        renewForFurtherAction();
         String filters = query.conditions().stream()
                 .map(each -> each.column() + " " + each.test() + (each.values().isEmpty() ? "" : " " + each.values()))
                 .collect(Collectors.joining(", ", " PushedFilters: [", "]"));
@@ -98,7 +124,7 @@ final class Scanning implements SupportsReportStatistics, Batch {
 
     @Override
     public PartitionReaderFactory createReaderFactory() {
-        return new Readers(query);
+        return new Readers(query, renewal);
     }
 
     @Override
@@ -118,12 +144,40 @@ final class Scanning implements SupportsReportStatistics, Batch {
     public synchronized InputPartition[] planInputPartitions() {
         String execution = Snapshots.execution();
         if (execution != null && execution.equals(plannedFor)) return planned.clone();
-        try (Lease lease = Lease.of(query.options())) {
-            int cores = SparkSession.active().sparkContext().defaultParallelism();
-            planned = pieces(lease.client(), cores, true).toArray(InputPartition[]::new);
-        }
+        planned = piecesForTasks().toArray(InputPartition[]::new);
         plannedFor = execution;
+        planId = Snapshots.running().map(QueryExecution::id).orElse(-1L);
         return planned.clone();
+    }
+
+    /// Plans the scan again if its frame is in another action, and spreads the splits over the known pieces.
+    private synchronized void renewForFurtherAction() {
+        if (planId < 0) return;
+        String execution = Snapshots.execution();
+        Renewal last = renewal.get();
+        if (execution == null || execution.equals(last == null ? plannedFor : last.execution())) return;
+        if (Snapshots.running()
+                .filter(action -> action.id() == planId && !keepsResults(action.executedPlan()))
+                .isEmpty()) return;
+        var splits = new ArrayList<List<Split>>();
+        for (int i = 0; i < planned.length; i++) splits.add(new ArrayList<>());
+        for (Piece piece : piecesForTasks()) splits.get(piece.index() % planned.length).addAll(piece.splits());
+        renewal.set(new Renewal(execution, splits));
+    }
+
+    /// Whether Spark reuses results of a plan's first action. The rest must then come from the same snapshot.
+    private static boolean keepsResults(SparkPlan plan) {
+        return plan instanceof Exchange
+                || plan instanceof AdaptiveSparkPlanExec
+                || plan instanceof InMemoryTableScanExec
+                || plan.subqueries().nonEmpty()
+                || CollectionConverters.asJava(plan.children()).stream().anyMatch(Scanning::keepsResults);
+    }
+
+    private List<Piece> piecesForTasks() {
+        try (Lease lease = Lease.of(query.options())) {
+            return pieces(lease.client(), SparkSession.active().sparkContext().defaultParallelism(), true);
+        }
     }
 
     private List<Piece> pieces(QuorateClient client, int splitCountMin, boolean isForTasks) {
@@ -138,10 +192,10 @@ final class Scanning implements SupportsReportStatistics, Batch {
         var pieces = new ArrayList<Piece>();
         for (Split split : plan(client, selection, splitCountMin, isForTasks).splits()) {
             List<Split> parts = lookup.isPresent() ? narrow(split, lookup.get()) : List.of(split);
-            if (!parts.isEmpty()) pieces.add(new Piece(parts));
+            if (!parts.isEmpty()) pieces.add(new Piece(pieces.size(), parts));
         }
         // Spark adds up the counts of the pieces, and the sum of none would be null.
-        if (pieces.isEmpty()) pieces.add(new Piece(List.of()));
+        if (pieces.isEmpty()) pieces.add(new Piece(0, List.of()));
         return pieces;
     }
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.spark.sql.SparkSession;
+import org.apache.spark.sql.execution.QueryExecution;
 import org.apache.spark.sql.execution.SQLExecution;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,11 @@ public final class Snapshots {
     /// `foreachBatch`, has its own, and so sees the writes of the actions before it.
     static @Nullable String execution() {
         return SparkSession.active().sparkContext().getLocalProperty(SQLExecution.EXECUTION_ID_KEY());
+    }
+
+    /// The plans of the action that this thread runs.
+    public static Optional<QueryExecution> running() {
+        return Optional.ofNullable(execution()).map(id -> SQLExecution.getQueryExecution(Long.parseLong(id)));
     }
 
     /// Plans a scan of the query's snapshot, which is taken now if this is its first scan.
