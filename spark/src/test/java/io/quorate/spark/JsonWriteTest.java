@@ -3,12 +3,15 @@ package io.quorate.spark;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.util.List;
 import org.apache.spark.sql.DataFrameWriter;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A write keeps the kind of a table's rows, and all of their JSON that the job does not change.
 @ExtendWith(Rig.Shared.class)
@@ -78,6 +81,41 @@ class JsonWriteTest {
         assertThat(get("added:9")).isEqualTo("{'n':7}");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "new", "ttl", "staged"})
+    void anAppendKeepsWhatAClientWritesBetweenItsReadAndItsWrite(String way) throws IOException {
+        String table = "raced-" + way;
+        rig.create(table);
+        rig.run("SET", table + (way.equals("new") ? ":0" : ":1"), "{\"n\":1}");
+        Dataset<Row> rows = way.equals("staged")
+                ? rig.reader(table).load().selectExpr("_key", "7 n")
+                : rig.spark.sql("select 1 _key, 7 n");
+        var writer = writer(rows, table).mode("append");
+        if (way.equals("ttl")) writer = writer.option("ttl", "1h");
+
+        Runnable client = () -> rig.run("SET", table + ":1", "{\"n\":1,\"paid\":true}");
+        try (var wire = Tripwire.inFrontOf(rig.cluster.port(0), "\r\nSET\r\n", client)) {
+            writer.option("address", wire.address()).save();
+        }
+
+        assertThat(get(table + ":1")).isEqualTo("{'n':7,'paid':true}");
+    }
+
+    @Test
+    void nullsStayUnderNewIdsAndNames() {
+        rig.create("renamed");
+        rig.run("SET", "renamed:1", "{\"a\":null,\"o\":{\"x\":null},\"l\":[{\"y\":null}]}");
+        rig.run("SET", "renamed:2", "{\"a\":1,\"b\":2,\"o\":{\"x\":1,\"z\":2},\"l\":[{\"y\":1}]}");
+        Dataset<Row> rows = rig.reader("renamed").load();
+
+        writer(rows.selectExpr("_key", "a c"), "renamed-copy").option("row", "json").save();
+        writer(rows.selectExpr("_key + 1 _key", "a", "b", "o", "l"), "renamed").save();
+
+        assertThat(get("renamed-copy:1")).isEqualTo("{'c':null}");
+        assertThat(get("renamed:2")).isEqualTo("{'a':null,'o':{'x':null},'l':[{'y':null}]}");
+        assertThat(get("renamed:3")).isEqualTo("{'a':1,'b':2,'o':{'x':1,'z':2},'l':[{'y':1}]}");
+    }
+
     @Test
     void keysOfAnotherKindAreReplacedOnlyWithTheOption() {
         rig.create("kinds");
@@ -96,7 +134,7 @@ class JsonWriteTest {
         rig.create(table);
         for (int i = 0; i < ROWS.size(); i++)
             rig.run("SET", table + ":" + i, ROWS.get(i).replace('\'', '"'));
-        return rig.reader(table).load();
+        return rig.reader(table).option("number-columns", "f").load();
     }
 
     private DataFrameWriter<Row> writer(Dataset<Row> rows, String table) {

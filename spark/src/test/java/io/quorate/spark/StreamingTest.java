@@ -171,16 +171,16 @@ class StreamingTest {
 
     @Test
     void aLateRowIsRefusedOnlyWhileItWouldLoseItsTime() throws Exception {
-        rig.run("TABLE", "CREATE", "late", "partition=one", "changes=1h");
-        rig.create("late-log");
-        rig.run("XADD", "late-log:b", "7-0", "v", 7);
-        rig.run("MSET", "late:a", 5, "late:b", 5);
+        rig.run("TABLE", "CREATE", "tardy", "partition=one", "changes=1h");
+        rig.create("tardy-log");
+        rig.run("XADD", "tardy-log:b", "7-0", "v", 7);
+        rig.run("MSET", "tardy:a", 5, "tardy:b", 5);
 
-        assertThatThrownBy(() -> finish(log("late", "_time"))).hasStackTraceContaining("let event-time name a column");
-        finish(log("late", "at"));
+        assertThatThrownBy(() -> finish(log("tardy", "_time"))).hasStackTraceContaining("let event-time name a column");
+        finish(log("tardy", "at"));
 
-        assertThat(entries("late-log:a")).containsExactly("5-0 5");
-        assertThat(entries("late-log:b")).containsExactly("7-0 7", "7-1 5");
+        assertThat(entries("tardy-log:a")).containsExactly("5-0 5");
+        assertThat(entries("tardy-log:b")).containsExactly("7-0 7", "7-1 5");
     }
 
     @Test
@@ -230,6 +230,21 @@ class StreamingTest {
         }
 
         assertThat(rig.hash(key)).containsEntry("count", "2");
+    }
+
+    @Test
+    void aBatchKeepsWhatAClientWritesIntoAJsonRowMeanwhile() throws Exception {
+        rig.run("TABLE", "CREATE", "noted", "partition=one", "changes=1h");
+        rig.create("notes");
+        rig.run("MSET", "noted:a", 7, "notes:1", "{}");
+        Dataset<Row> rows = feed("noted").load().selectExpr("1 id", "int(value) n");
+
+        Runnable client = () -> rig.run("SET", "notes:1", "{\"paid\":true}");
+        try (var wire = Tripwire.inFrontOf(rig.cluster.port(0), "\r\nSET\r\n", client)) {
+            finish(into("notes", rows).option("address", wire.address()));
+        }
+
+        assertThat(rig.client.read("GET", "notes:1").text()).isEqualTo("{\"paid\":true,\"id\":1,\"n\":7}");
     }
 
     @Test

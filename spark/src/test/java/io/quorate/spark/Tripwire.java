@@ -19,10 +19,21 @@ final class Tripwire implements AutoCloseable {
     private final int port;
     private final String text;
     private final Consumer<Tripwire> then;
+    private final boolean cuts;
 
     /// @param port of the node
     /// @param then runs before the connection is cut
     Tripwire(int port, String text, Consumer<Tripwire> then) throws IOException {
+        this(port, text, then, true);
+    }
+
+    /// A proxy that cuts nothing, and runs an action before the request reaches the node.
+    static Tripwire inFrontOf(int port, String text, Runnable action) throws IOException {
+        return new Tripwire(port, text, _ -> action.run(), false);
+    }
+
+    private Tripwire(int port, String text, Consumer<Tripwire> then, boolean cuts) throws IOException {
+        this.cuts = cuts;
         this.port = port;
         this.text = text;
         this.then = then;
@@ -66,10 +77,11 @@ final class Tripwire implements AutoCloseable {
                 seen = seen.substring(Math.max(0, seen.length() - text.length()))
                         + new String(buffer, 0, count, ISO_8859_1);
                 boolean trips = areRequests && seen.contains(text) && !isTripped.getAndSet(true);
-                if (trips) {
+                if (trips && cuts) {
                     trip(from, to, buffer, count);
                     return;
                 }
+                if (trips) then.accept(this);
                 to.getOutputStream().write(buffer, 0, count);
             }
         } catch (IOException _) {

@@ -121,11 +121,34 @@ class TtlTest {
     }
 
     @Test
+    void anOverwriteThatMayGiveARowWithATtlAnotherIdIsRefused() {
+        rig.create("tokens");
+        for (int id = 1; id <= 3; id++) rig.run("HSET", "tokens:" + id, "n", id);
+        for (int id = 1; id <= 2; id++) rig.run("PEXPIREAT", "tokens:" + id, 4_000_000_000_000L + id);
+        var reader = rig.reader("tokens").option("key-column", "id");
+        Dataset<Row> rows = reader.load();
+
+        assertThatThrownBy(rig.writer(rows.selectExpr("id + 10 id", "n")).option("table", "tokens")::save)
+                .hasStackTraceContaining("may lose that TTL under a new id");
+        assertThat(rig.keys("tokens:*")).containsExactly("tokens:1", "tokens:2", "tokens:3");
+
+        rig.writer(rows.where("n > 1")).option("table", "tokens").save();
+        rig.writer(reader.option("ttl-column", "until").load().selectExpr("id + 10 id", "n", "until"))
+                .option("table", "tokens")
+                .option("ttl-column", "until")
+                .save();
+        assertThat(rig.keys("tokens:*")).containsExactly("tokens:12", "tokens:13");
+        assertThat(rig.client.read("PEXPIRETIME", "tokens:12").number()).isEqualTo(4_000_000_000_002L);
+    }
+
+    @Test
     void rowsOfJsonKeepTheirTtlsWithoutLeaders() {
         rig.run("TABLE", "CREATE", "loose-docs", "replication=quorum", "conflict=lww");
         rig.run("SET", "loose-docs:1", "{}", "PXAT", 4_000_000_000_001L);
 
-        rig.writer("select 1 id", "loose-docs").mode("append").save();
+        var append = rig.writer("select 1 id", "loose-docs").mode("append");
+        assertThatThrownBy(append::save).hasStackTraceContaining("With the option row=json");
+        append.option("row", "json").save();
         rig.writer("select 1 id, 2 n", "loose-docs").option("atomic", false).save();
 
         assertThat(rig.client.read("GET", "loose-docs:1").text()).isEqualTo("{\"id\":1,\"n\":2}");

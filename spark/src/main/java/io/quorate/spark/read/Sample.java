@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -134,7 +135,7 @@ public final class Sample implements Serializable {
         }
         fields.forEach((name, shape) -> columns.put(name, shape.column(name, choices)));
         if (kind == RowKind.ZSET) put(columns, Names.SCORE, DataTypes.DoubleType);
-        if (kind == RowKind.JSON) fields.forEach((name, shape) -> markMixed(columns, name, shape));
+        if (kind == RowKind.JSON) fields.forEach((name, shape) -> markJson(columns, name, shape));
         if (fields.containsKey(Names.BATCH)) put(columns, Names.BATCH, DataTypes.StringType);
         StructType found = structOf(columns);
         for (String given : choices.texts()) {
@@ -176,10 +177,16 @@ public final class Sample implements Serializable {
         return kind;
     }
 
-    private static void markMixed(Map<String, StructField> columns, String name, Shape shape) {
+    /// Notes in a column what its type does not show, for a write of JSON.
+    private static void markJson(Map<String, StructField> columns, String name, Shape shape) {
         StructField column = columns.get(name);
-        if (column == null || !shape.isMixed(column.dataType())) return;
-        var marks = new MetadataBuilder().withMetadata(column.metadata()).putString(Names.MIXED, name);
+        var nulls = new ArrayList<String>();
+        shape.nullPaths("", nulls::add);
+        boolean isMixed = column != null && shape.isMixed(column.dataType());
+        if (column == null || !isMixed && nulls.isEmpty()) return;
+        var marks = new MetadataBuilder().withMetadata(column.metadata()).putString(Names.SOURCE, name);
+        if (isMixed) marks.putBoolean(Names.MIXED, true);
+        if (!nulls.isEmpty()) marks.putStringArray(Names.NULLS, nulls.toArray(String[]::new));
         columns.put(name, DataTypes.createStructField(name, column.dataType(), true, marks.build()));
     }
 

@@ -18,8 +18,12 @@ public final class Names {
     public static final String BATCH = "_batch";
     /// The prefix of the keys in which an overwrite stages its rows. These keys are never rows.
     public static final String STAGING = "_spark-staging:";
-    /// The entry in the metadata of an inferred column that reads other values of JSON as strings: its name.
+    /// The entry in the metadata of an inferred column that reads other values of JSON as strings.
     public static final String MIXED = "quorate.mixed";
+    /// The entry for an inferred column that has `null` of JSON: the paths at which it has that.
+    public static final String NULLS = "quorate.nulls";
+    /// The entry with the name of the member that a column with one of these two entries was read from.
+    public static final String SOURCE = "quorate.source";
 
     private Names() {}
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.quorate.spark.value.Doubt.Use;
 import java.io.Serializable;
 import java.util.LinkedHashMap;
+import java.util.function.Consumer;
 import org.apache.spark.sql.types.ArrayType;
 import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.DataTypes;
@@ -57,6 +58,8 @@ public final class Shape implements Serializable {
     /// Whether a value of JSON is neither a string nor null.
     private boolean hasNonStrings;
 
+    private boolean hasNulls;
+
     private @Nullable Shape elements;
     private @Nullable LinkedHashMap<String, Shape> members;
 
@@ -73,6 +76,7 @@ public final class Shape implements Serializable {
     /// Adds a value of JSON.
     public void add(Json value) {
         hasNonStrings |= !(value instanceof Json.Text || value.equals(Json.Literal.NULL));
+        hasNulls |= value.equals(Json.Literal.NULL);
         if (value instanceof Json.Members object) {
             if (members == null) members = new LinkedHashMap<>();
             for (var member : object.members().entrySet()) {
@@ -95,6 +99,7 @@ public final class Shape implements Serializable {
     /// Adds the values of another shape.
     public void add(Shape other) {
         hasNonStrings |= other.hasNonStrings;
+        hasNulls |= other.hasNulls;
         hasScalars |= other.hasScalars;
         hasStrings |= other.hasStrings;
         hasLiterals |= other.hasLiterals;
@@ -119,6 +124,14 @@ public final class Shape implements Serializable {
             if (members.size() > MEMBERS_MAX) break;
             members.computeIfAbsent(member.getKey(), name -> new Shape()).add(member.getValue());
         }
+    }
+
+    /// Passes on the places at which values have `null` of JSON. A member adds `.name` to a path, and an array
+    /// `[]`.
+    public void nullPaths(String path, Consumer<String> then) {
+        if (hasNulls) then.accept(path);
+        if (elements != null) elements.nullPaths(path + "[]", then);
+        if (members != null) members.forEach((name, its) -> its.nullPaths(path + "." + name, then));
     }
 
     /// Whether a type reads some values of JSON as strings that are none.

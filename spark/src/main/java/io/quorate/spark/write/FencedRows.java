@@ -8,6 +8,7 @@ import io.quorate.spark.store.RowKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// Writes the hashes or strings of a streaming batch. A fenced write is a transaction with the partition of its
 /// lock, so many rows share one.
@@ -21,6 +22,7 @@ final class FencedRows implements Sink {
     private final Fence fence;
     private final RowKind kind;
     private final boolean replaces;
+    private final Consumer<byte[]> onUnmet;
     private final List<Request> requests = new ArrayList<>();
 
     /// The key of each request.
@@ -31,7 +33,9 @@ final class FencedRows implements Sink {
     private boolean hasNotedBatch;
 
     /// @param replaces whether a hash loses the fields that its row has no column for
-    FencedRows(QuorateClient client, Fence fence, RowKind kind, boolean replaces) {
+    /// @param onUnmet gets the key of each `SET` whose condition is not met
+    FencedRows(QuorateClient client, Fence fence, RowKind kind, boolean replaces, Consumer<byte[]> onUnmet) {
+        this.onUnmet = onUnmet;
         this.client = client;
         this.fence = fence;
         this.kind = kind;
@@ -66,6 +70,7 @@ final class FencedRows implements Sink {
             String error = replies.get(i).error().orElse(null);
             if (error != null)
                 throw Writes.failure(keys.get(Math.min(i, keys.size() - 1)), new Outcome.NotApplied(error, false));
+            if (replies.get(i).isNil()) onUnmet.accept(keys.get(i));
         }
         hasNotedBatch = true;
         requests.clear();

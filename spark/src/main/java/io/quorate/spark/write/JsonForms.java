@@ -73,6 +73,26 @@ final class JsonForms {
                 .orElse(atIndex);
     }
 
+    /// A value whose stored row is unknown, with `null` in the empty places where other rows have that.
+    ///
+    /// @param written null if the column or the member is null
+    /// @param path the value's place in its column, as in [io.quorate.spark.value.Shape#nullPaths]
+    static @Nullable Json withNulls(@Nullable Json written, DataType type, String path, List<String> nullPaths) {
+        if (written == null) return nullPaths.contains(path) ? Json.Literal.NULL : null;
+        if (written instanceof Json.Elements array && type instanceof ArrayType its) {
+            var elements = new ArrayList<Json>();
+            for (Json each : array.elements()) elements.add(withNulls(each, its.elementType(), path + "[]", nullPaths));
+            return new Json.Elements(elements);
+        }
+        if (!(written instanceof Json.Members object && type instanceof StructType struct)) return written;
+        var members = new LinkedHashMap<>(object.members());
+        for (var field : struct.fields()) {
+            Json member = withNulls(members.get(field.name()), field.dataType(), path + "." + field.name(), nullPaths);
+            if (member != null) members.put(field.name(), member);
+        }
+        return new Json.Members(members);
+    }
+
     /// Whether a value has a string that may have been read from a number, a boolean, an array or an object.
     static boolean mayBeOtherType(Json value) {
         if (value instanceof Json.Elements array)

@@ -13,21 +13,28 @@ import io.quorate.spark.value.Misfit;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.spark.sql.types.DataType;
+import org.apache.spark.sql.types.Metadata;
 import org.apache.spark.sql.types.StructField;
 import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
 
 /// Completes rows of JSON from the stored rows with the same ids, because `SET` replaces all that a key holds. They
-/// keep their [forms][JsonForms], and in an append their TTLs and their other members.
+/// keep their [forms][JsonForms], and in an append their TTLs and their other members. Such a merged row is
+/// written only if its key still holds what was read, and is merged again otherwise.
 final class JsonRows implements Sink {
     /// Bounds of the changes that wait for their stored rows.
     private static final int WAITING_ROWS_MAX = 1_000;
 
     private static final long WAITING_BYTES_MAX = 4 << 20;
+
+    /// Most attempts to merge a row. Each takes two round trips, in which no client may change the row.
+    private static final int ATTEMPTS_MAX = 1_000;
 
     private final QuorateClient client;
     private final BulkWriter pipeline;
@@ -44,13 +51,17 @@ final class JsonRows implements Sink {
 
     private final Sink next;
     private final List<Change> waiting = new ArrayList<>();
+    /// The keys of waiting changes that another client has written since they were read.
+    private final Set<ByteBuffer> changed = new HashSet<>();
+
     private long waitingBytes;
 
-    JsonRows(QuorateClient client, TaskWriter.Factory job, Sink next) {
+    /// @param staging null to write the rows
+    JsonRows(QuorateClient client, TaskWriter.Factory job, @Nullable Staging staging) {
         this.client = client;
-        this.next = next;
         pipeline = client.bulkWriter();
         target = job.target();
+        next = staging != null ? staging : target.open(client, false, key -> changed.add(ByteBuffer.wrap(key)));
         columns = job.schema().fields();
         fields = job.fields();
         String prefix = target.options().keys().prefix();
@@ -84,6 +95,21 @@ final class JsonRows implements Sink {
     }
 
     private void passOn() {
+        for (int attempt = 0; !waiting.isEmpty(); attempt++) {
+            if (attempt == ATTEMPTS_MAX) {
+                throw new IllegalStateException("key " + Misfit.quote(waiting.get(0).key())
+                        + ": other clients have changed it during each of " + ATTEMPTS_MAX
+                        + " attempts to append to it; run the job again when they write less often");
+            }
+            send();
+            if (target.merges()) next.finish();
+            waiting.removeIf(change -> !changed.contains(ByteBuffer.wrap(change.key())));
+            changed.clear();
+        }
+        waitingBytes = 0;
+    }
+
+    private void send() {
         var requests = new ArrayList<Request>();
         for (Change change : waiting) {
             for (Saving.Input input : inputs) requests.add(Request.of("GET", keyIn(input, change.key())));
@@ -94,17 +120,19 @@ final class JsonRows implements Sink {
             var stored = new ArrayList<@Nullable Reply>();
             for (int i = 0; i < inputs.size(); i++) stored.add(replies.next());
             Reply deadline = asksForTtls ? replies.next() : null;
-            byte[] text = complete(change, stored);
+            var arguments = new ArrayList<>(List.of(complete(change, stored)));
+            Reply old = stored.get(targetIndex);
+            if (target.merges() && old != null)
+                arguments.addAll(old.isNil() ? Encoder.words("NX") : List.of("IFEQ".getBytes(UTF_8), old.bytes()));
+            if (keepsTtls && !asksForTtls) arguments.addAll(Encoder.words("KEEPTTL"));
             next.add(new Change(
                     change.key(),
-                    keepsTtls && !asksForTtls ? List.of(text, "KEEPTTL".getBytes(UTF_8)) : List.of(text),
+                    arguments,
                     change.nulls(),
                     deadline == null || deadline.number() < 0
                             ? change.expiry()
                             : Encoder.words("PEXPIREAT", deadline.number())));
         }
-        waiting.clear();
-        waitingBytes = 0;
     }
 
     /// @return null for a key of another type, and for one that the user may not read
@@ -139,7 +167,7 @@ final class JsonRows implements Sink {
                 ((Json.Members) Json.parse(change.arguments().get(0))).members();
         Map<String, Json> old = rows.get(targetIndex);
         Reply oldText = stored.get(targetIndex);
-        boolean merges = !target.overwrites() && target.options().row() == null;
+        boolean merges = target.merges();
         if (merges && (oldText == null || !oldText.isNil() && old.isEmpty() && objectOf(oldText) == null)) {
             throw new IllegalArgumentException("key " + Misfit.quote(change.key())
                     + " holds no object of JSON: to replace it, give the option row=json (--row in batch sql)");
@@ -162,29 +190,35 @@ final class JsonRows implements Sink {
     ///
     /// @param written null if the column is null
     private @Nullable Json restore(byte[] key, int column, @Nullable Json written, List<Map<String, Json>> rows) {
-        boolean isMixed = columns[column].metadata().contains(Names.MIXED);
-        String name = isMixed ? columns[column].metadata().getString(Names.MIXED) : fields.get(column);
+        Metadata marks = columns[column].metadata();
+        DataType type = columns[column].dataType();
+        String name = marks.contains(Names.SOURCE) ? marks.getString(Names.SOURCE) : fields.get(column);
         Json restored = null;
+        boolean isAbsent = false;
         for (int i = 0; i < rows.size(); i++) {
             Json stored = rows.get(i).get(name);
+            DataType readAs = JsonForms.typeOf(inputs.get(i).schema(), name);
+            isAbsent |= stored == null && readAs != null && !rows.get(i).isEmpty();
             if (stored == null) continue;
             if (written == null) {
                 if (stored.equals(Json.Literal.NULL)) return stored;
                 continue;
             }
-            DataType readAs = JsonForms.typeOf(inputs.get(i).schema(), name);
             boolean isPassedOn = readAs != null && JsonForms.isPassedOn(stored, readAs, written);
-            if (isPassedOn || restored == null)
-                restored = JsonForms.restore(stored, readAs, written, columns[column].dataType());
+            if (isPassedOn || restored == null) restored = JsonForms.restore(stored, readAs, written, type);
             if (isPassedOn) return restored;
         }
-        if (isMixed && written != null && JsonForms.mayBeOtherType(written)) {
+        if (written == null && isAbsent) return null;
+        if (marks.contains(Names.MIXED) && written != null && JsonForms.mayBeOtherType(written)) {
             throw new IllegalArgumentException("key " + Misfit.quote(key) + ": column '" + columns[column].name()
                     + "' has mixed types, and no stored row with this id shows the type of "
                     + Misfit.quote(written.bytes())
                     + ": keep the ids of the rows, or cast the column to the type that it shall have");
         }
-        return restored == null ? written : restored;
+        Json value = restored == null ? written : restored;
+        return marks.contains(Names.NULLS)
+                ? JsonForms.withNulls(value, type, "", List.of(marks.getStringArray(Names.NULLS)))
+                : value;
     }
 
     private static Map<String, Json> membersOf(@Nullable Reply text) {

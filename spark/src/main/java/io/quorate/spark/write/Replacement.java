@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -121,19 +122,26 @@ final class Replacement {
                 Staging.read(client, target, task, row -> fresh.add(row.key(), Staging.pack(row)));
             if (expiring != null) expiring.read(0, earlier::add);
             listOld(old, others);
+            var deletedWithTtl = new AtomicReference<byte @Nullable []>();
+            boolean addsKeys = false;
             for (int bucket = 0; bucket < bucketCount; bucket++) {
                 var keys = new HashSet<String>();
                 fresh.read(bucket, (key, row) -> keys.add(text(key)));
                 if (target.kind() == RowKind.STREAM) refuseGroups(keys);
                 var kept = new HashMap<String, Deadlines>();
+                var added = new HashSet<>(keys);
+                var dropped = new HashSet<String>();
                 earlier.read(bucket, (key, its) -> {
-                    if (keys.contains(text(key))) kept.put(text(key), Deadlines.of(its));
+                    if (added.remove(text(key))) kept.put(text(key), Deadlines.of(its));
+                    else dropped.add(text(key));
                 });
                 old.read(bucket, (key, its) -> {
                     if (!keys.contains(text(key))) {
                         stale.add(key, NO_VALUE);
+                        if (dropped.contains(text(key))) deletedWithTtl.set(key);
                         return;
                     }
+                    added.remove(text(key));
                     Deadlines before = kept.remove(text(key));
                     Deadlines now = (before == null
                                     ? Deadlines.of(its)
@@ -141,6 +149,7 @@ final class Replacement {
                             .trimmed();
                     if (!now.isEmpty()) kept.put(text(key), now);
                 });
+                addsKeys |= !added.isEmpty();
                 others.read(bucket, (key, its) -> {
                     if (!keys.contains(text(key))) return;
                     if (its.length == 0) {
@@ -155,7 +164,17 @@ final class Replacement {
                     rows.add(its == null ? NO_VALUE : its.bytes(), row);
                 });
             }
+            byte[] deleted = deletedWithTtl.get();
+            if (deleted != null && addsKeys && target.keepsTtls()) throw lossOfTtl(deleted);
         }
+    }
+
+    /// The refusal for a job that may have given a row with a TTL another id. A TTL belongs to the key.
+    private IllegalArgumentException lossOfTtl(byte[] key) {
+        return new IllegalArgumentException("key " + Misfit.quote(key) + " has a TTL, and the overwrite deletes it and"
+                + " adds other keys, so its row may lose that TTL under a new id. Nothing was changed. Carry the TTLs"
+                + " with the option ttl-column on both the read and the write, or set them with ttl, or remove them"
+                + " with ttl=none (in batch sql: --option ttl-column=NAME with --ttl-column NAME, or --ttl)");
     }
 
     /// Lists the keys with their deadlines.

@@ -188,7 +188,7 @@ public final class Saving
         }
 
         private void append(QuorateClient client, List<Staged> tasks) {
-            try (Sink sink = plan.target().open(client, false)) {
+            try (Sink sink = plan.appending(client)) {
                 for (Staged task : tasks) Staging.read(client, plan.target(), task, sink::add);
                 sink.finish();
             }

@@ -60,6 +60,11 @@ record Target(
         RowKind kind = options.row() == null ? StoredKind.of(client, options.keys()) : options.row();
         var target = new Target(options, kind, overwrites, hasTransactions, Names.STAGING + id, null);
         if (!hasTransactions) target.refuseIfAtomic("the table has no leaders, and so no transactions");
+        if (!hasTransactions && target.merges()) {
+            throw new IllegalArgumentException("cannot append to the JSON rows of " + options.keys()
+                    + ": a table without leaders cannot change some members of a row and keep what its clients write"
+                    + " meanwhile. With the option row=json (--row in batch sql) each row is replaced as a whole");
+        }
         return target;
     }
 
@@ -71,6 +76,11 @@ record Target(
                 + " replaced one by one, and readers see old and new rows until that has ended");
     }
 
+    /// Whether the job sets members of JSON rows, and keeps their other members.
+    boolean merges() {
+        return kind == RowKind.JSON && !overwrites && options.row() == null;
+    }
+
     /// Whether the options leave the TTLs of keys as they are.
     boolean keepsTtls() {
         return options.ttl() == null && options.ttlColumn() == null && !options.removesTtls();
@@ -78,14 +88,19 @@ record Target(
 
     /// @param replaces whether a key loses all that it held before
     Sink open(QuorateClient client, boolean replaces) {
+        return open(client, replaces, key -> {});
+    }
+
+    /// @param onUnmet gets the key of each `SET` whose condition is not met
+    Sink open(QuorateClient client, boolean replaces, Consumer<byte[]> onUnmet) {
         if (kind() == RowKind.STREAM) {
             return fence == null || replaces
                     ? new StreamSink(client, this, replaces)
                     : new FencedEntries(client, fence, options.ttl());
         }
         return fence == null
-                ? new RowSink(new Writes(client, hasTransactions), kind(), replaces)
-                : new FencedRows(client, fence, kind(), replaces);
+                ? new RowSink(new Writes(client, hasTransactions, onUnmet), kind(), replaces)
+                : new FencedRows(client, fence, kind(), replaces, onUnmet);
     }
 
     Target behind(Fence its) {
@@ -105,12 +120,12 @@ record Target(
     /// @param keys passes each key to its argument
     void delete(QuorateClient client, Consumer<Consumer<byte[]>> keys) {
         if (fence != null) {
-            var rows = new FencedRows(client, fence, kind(), true);
+            var rows = new FencedRows(client, fence, kind(), true, key -> {});
             keys.accept(rows::delete);
             rows.finish();
             return;
         }
-        try (var writes = new Writes(client, hasTransactions)) {
+        try (var writes = new Writes(client, hasTransactions, key -> {})) {
             keys.accept(key -> writes.add(key, List.of(Request.of("DEL", key))));
             writes.finish();
         }

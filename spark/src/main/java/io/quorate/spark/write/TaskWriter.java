@@ -1,5 +1,6 @@
 package io.quorate.spark.write;
 
+import io.quorate.client.QuorateClient;
 import io.quorate.spark.store.Lease;
 import io.quorate.spark.store.RowKind;
 import io.quorate.spark.value.Misfit;
@@ -32,6 +33,11 @@ final class TaskWriter implements DataWriter<InternalRow> {
             return new TaskWriter(this, partition);
         }
 
+        /// The sink that writes the rows of an append.
+        Sink appending(QuorateClient client) {
+            return target.kind() == RowKind.JSON ? new JsonRows(client, this, null) : target.open(client, false);
+        }
+
         Factory behind(Fence fence) {
             return new Factory(target.behind(fence), schema, fields, inputs, stages, holds);
         }
@@ -52,8 +58,10 @@ final class TaskWriter implements DataWriter<InternalRow> {
         encoder = new Encoder(target.options(), target.kind(), plan.schema(), plan.fields());
         lease = Lease.of(target.options());
         staging = plan.stages() ? new Staging(lease.client(), target, partition, plan.holds()) : null;
-        Sink last = staging == null ? target.open(lease.client(), false) : staging;
-        sink = target.kind() == RowKind.JSON ? new JsonRows(lease.client(), plan, last) : last;
+        // The staged rows of an append are completed only when they are written.
+        boolean completes = target.kind() == RowKind.JSON && target.overwrites();
+        if (staging == null) sink = plan.appending(lease.client());
+        else sink = completes ? new JsonRows(lease.client(), plan, staging) : staging;
         entryIds = new EntryIds(sink);
     }
 

@@ -9,6 +9,7 @@ import io.quorate.spark.value.Misfit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// Sends writes that are harmless if applied twice, and repeats them until they are applied. A repeated write overtakes
 /// none that matters, because no two have the same key.
@@ -23,10 +24,13 @@ final class Writes implements AutoCloseable {
 
     private final BulkWriter writer;
     private final boolean hasTransactions;
+    private final Consumer<byte[]> onUnmet;
     private List<Failed> failed = new ArrayList<>();
 
     /// @param hasTransactions false for a table without leaders
-    Writes(QuorateClient client, boolean hasTransactions) {
+    /// @param onUnmet gets the key of each `SET` whose condition is not met
+    Writes(QuorateClient client, boolean hasTransactions, Consumer<byte[]> onUnmet) {
+        this.onUnmet = onUnmet;
         writer = client.bulkWriter();
         this.hasTransactions = hasTransactions;
     }
@@ -85,15 +89,23 @@ final class Writes implements AutoCloseable {
     }
 
     private void send(byte[] key, List<Request> requests) {
-        if (requests.size() > 1 && hasTransactions) {
+        if (isTransaction(requests)) {
             writer.addTransaction(requests, outcome -> note(key, requests, ofAll(outcome)));
         } else {
             for (Request request : requests) writer.add(request, outcome -> note(key, requests, outcome));
         }
     }
 
+    private boolean isTransaction(List<Request> requests) {
+        return requests.size() > 1 && hasTransactions;
+    }
+
     private void note(byte[] key, List<Request> requests, Outcome outcome) {
-        if (outcome instanceof Outcome.Applied) return;
+        if (outcome instanceof Outcome.Applied applied) {
+            Reply first = isTransaction(requests) ? applied.reply().list().get(0) : applied.reply();
+            if (first.isNil()) onUnmet.accept(key);
+            return;
+        }
         // All commands of a key are repeated once, however many of them have failed.
         if (failed.isEmpty() || !failed.get(failed.size() - 1).requests().equals(requests)) {
             failed.add(new Failed(key, requests, outcome));
