@@ -108,7 +108,9 @@ class JsonWriteTest {
         rig.run("SET", "renamed:2", "{\"a\":1,\"b\":2,\"o\":{\"x\":1,\"z\":2},\"l\":[{\"y\":1}]}");
         Dataset<Row> rows = rig.reader("renamed").load();
 
-        writer(rows.selectExpr("_key", "a c"), "renamed-copy").option("row", "json").save();
+        writer(rows.selectExpr("_key", "a c"), "renamed-copy")
+                .option("row", "json")
+                .save();
         writer(rows.selectExpr("_key + 1 _key", "a", "b", "o", "l"), "renamed").save();
 
         assertThat(get("renamed-copy:1")).isEqualTo("{'c':null}");

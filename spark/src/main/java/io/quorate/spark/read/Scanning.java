@@ -161,7 +161,8 @@ final class Scanning implements SupportsReportStatistics, Batch {
                 .isEmpty()) return;
         var splits = new ArrayList<List<Split>>();
         for (int i = 0; i < planned.length; i++) splits.add(new ArrayList<>());
-        for (Piece piece : piecesForTasks()) splits.get(piece.index() % planned.length).addAll(piece.splits());
+        for (Piece piece : piecesForTasks())
+            splits.get(piece.index() % planned.length).addAll(piece.splits());
         renewal.set(new Renewal(execution, splits));
     }
 

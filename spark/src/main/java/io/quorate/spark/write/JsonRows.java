@@ -97,9 +97,10 @@ final class JsonRows implements Sink {
     private void passOn() {
         for (int attempt = 0; !waiting.isEmpty(); attempt++) {
             if (attempt == ATTEMPTS_MAX) {
-                throw new IllegalStateException("key " + Misfit.quote(waiting.get(0).key())
-                        + ": other clients have changed it during each of " + ATTEMPTS_MAX
-                        + " attempts to append to it; run the job again when they write less often");
+                throw new IllegalStateException(
+                        "key " + Misfit.quote(waiting.get(0).key())
+                                + ": other clients have changed it during each of " + ATTEMPTS_MAX
+                                + " attempts to append to it; run the job again when they write less often");
             }
             send();
             if (target.merges()) next.finish();

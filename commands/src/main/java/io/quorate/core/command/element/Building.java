@@ -93,8 +93,7 @@ public final class Building implements Continuation {
         List<Key> sources = plan.keys().subList(0, plan.keys().size() - 1);
         if (!sources.isEmpty()
                 && plan.key().head().equals(plan.keys().getLast().head())
-                && fitsEvent(transaction, limits, sources, plan.key()))
-            return whole(execution, body, plan);
+                && fitsEvent(transaction, limits, sources, plan.key())) return whole(execution, body, plan);
         boolean mayBeAlone = execution.isAlone() || execution.isShared();
         if (!mayBeAlone && !limits.areForOneTurn()) {
             boolean spans = transaction.spansPartitions();
