@@ -74,7 +74,7 @@ final class Comparison implements Source.Reader {
 
     @Override
     public void unreadable(int number, String key, String why) throws IOException {
-        findings.add(Finding.UNREAD, number, key, "the source says " + why);
+        findings.add(Finding.UNREAD, number, key, why);
     }
 
     @Override

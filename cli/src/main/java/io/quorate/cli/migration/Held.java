@@ -2,6 +2,7 @@ package io.quorate.cli.migration;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,6 +14,16 @@ import org.jspecify.annotations.Nullable;
 record Held(String key, Content content, String payload) {
     interface Reader {
         void take(List<Held> keys) throws IOException;
+    }
+
+    /// True if the key is absent, or was read in one piece.
+    boolean isWhole() {
+        return content.isAbsent() || !payload.isEmpty();
+    }
+
+    /// The digest of the payload, as a script computes it.
+    String sha1() {
+        return HexFormat.of().formatHex(Digest.algorithm("SHA-1").digest(Export.bytes(payload)));
     }
 
     /// Reads keys of any size, some at a time.
@@ -58,7 +69,7 @@ record Held(String key, Content content, String payload) {
                 : small(target, List.of(key), nowMillis).getFirst();
     }
 
-    /// From the replies to [#requests].
+    /// A key by the replies to its [#requests].
     static Held of(String key, @Nullable Object dump, @Nullable Object deadline, long nowMillis) throws IOException {
         if (dump == null) return new Held(key, Content.ABSENT, "");
         if (!(dump instanceof String payload) || !(deadline instanceof Long millis))
@@ -66,13 +77,13 @@ record Held(String key, Content content, String payload) {
         return new Held(key, Content.of(Content.Pieces.of(Export.bytes(payload)), millis, nowMillis), payload);
     }
 
-    /// Empty if the key is no collection, or its table does not list it in pages.
+    /// Empty if the key is no collection, has changed its type meanwhile, or its table does not list it in pages.
     private static Optional<Held> inPages(Target target, String key, long nowMillis) throws IOException {
         Paging collection = Paging.of(target::ask, key);
         if (!collection.hasPages() || !(target.ask("PEXPIRETIME", key) instanceof Long millis)) return Optional.empty();
         try {
             return Optional.of(new Held(key, Content.of(collection, millis, nowMillis), ""));
-        } catch (MigrationException _) {
+        } catch (Paging.RefusedException _) {
             return Optional.empty();
         }
     }

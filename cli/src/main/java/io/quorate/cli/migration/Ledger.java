@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// a client.
 ///
 /// All sources and all ways in share the ledger of a target. A write is announced with [#expect] and recorded
-/// with [#confirm], so after an interruption both the former and the new state count as the import's.
+/// with [#confirm]. After an interruption in between, the [Receipts] tell whether it was applied.
 ///
 /// ```
 /// imported-keys/to-ID/          names, life, lock, and the files of a MappedTable
@@ -48,15 +48,17 @@ final class Ledger implements AutoCloseable {
 
     private final Job job;
     private final MappedTable table;
+    private final Receipts receipts;
     private final Path ofSource;
     private final long source;
     private final boolean wasEmpty;
 
-    private Ledger(Job job, Path folder, Path ofSource, boolean wasEmpty) {
+    private Ledger(Job job, Path folder, Path ofSource, boolean wasEmpty, int home) {
         this.job = job;
         this.ofSource = ofSource;
         this.wasEmpty = wasEmpty;
         table = new MappedTable(folder, COLUMN_COUNT);
+        receipts = new Receipts(this, String.valueOf(folder.getFileName()), home);
         source = new Digest().add(String.valueOf(ofSource.getFileName())).take();
     }
 
@@ -68,15 +70,18 @@ final class Ledger implements AutoCloseable {
         String identity;
         String life;
         boolean isEmpty;
+        int home;
         try (RespClient target = job.to().connect(0)) {
             identity = Master.identityIn(target.ask("INFO") instanceof String about ? about : "");
             String calls = target.ask("INFO", "commandstats") instanceof String text ? text : "";
             life = identity + Master.find(calls, "cmdstat_flushall") + Master.find(calls, "cmdstat_flushdb");
             isEmpty = isEmpty(target);
+            home = Receipts.homeAt(target::ask);
         }
         if (!identity.isEmpty() && sourceNames.contains(identity))
             throw new MigrationException("the source and " + job.to() + " are the same server");
         Path all = writable(job);
+        Ledger ledger;
         try (var lock = FileChannel.open(all.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             lock.lock();
             Path folder = folderOf(all, "to-", List.of(job.to().address(), identity));
@@ -86,7 +91,15 @@ final class Ledger implements AutoCloseable {
                 folder = folderOf(all, "to-", List.of(job.to().address(), identity));
             }
             Files.writeString(folder.resolve("life"), life);
-            return new Ledger(job, folder, folderOf(folder, "from-", sourceNames), isEmpty);
+            ledger = new Ledger(job, folder, folderOf(folder, "from-", sourceNames), isEmpty, home);
+        }
+        if (!isEmpty) ledger.settle();
+        return ledger;
+    }
+
+    private void settle() throws IOException {
+        try (var target = new Target(job.to(), 0)) {
+            receipts.settle(target);
         }
     }
 
@@ -98,7 +111,7 @@ final class Ledger implements AutoCloseable {
         return true;
     }
 
-    /// Without a lasting ledger a later run takes all keys here for those of clients, which is safe.
+    /// The folder of all ledgers, or a temporary one. A later run then treats all keys as those of clients.
     private static Path writable(Job job) throws IOException {
         Path all = job.state().toAbsolutePath().resolveSibling("imported-keys");
         try {
@@ -122,7 +135,8 @@ final class Ledger implements AutoCloseable {
         if (!Files.isWritable(folder)) throw new AccessDeniedException(folder.toString());
     }
 
-    /// The folder of a server. A restart changes its identity, and another name or another node its address.
+    /// The folder of a server, found by any of its names: its identity changes with a restart, and it may have
+    /// several addresses.
     private static Path folderOf(Path parent, String prefix, List<String> names) throws IOException {
         SortedSet<String> all = new TreeSet<>(names);
         all.remove("");
@@ -155,39 +169,49 @@ final class Ledger implements AutoCloseable {
         return wasEmpty;
     }
 
+    Receipts receipts() {
+        return receipts;
+    }
+
+    /// The number that stands for this source.
+    long source() {
+        return source;
+    }
+
     boolean isOverwriting() {
         return job.isOverwriting();
     }
 
     /// True if an import has left a value under a key, or may have. All databases are those of the source.
     boolean hasValue(int database, String key) throws IOException {
-        MemorySegment row = table.find(hash(database, key), false);
+        MemorySegment row = table.find(rowOf(database, key), false);
         return get(row, STATE) != 0 || get(row, EXPECTED) != 0;
     }
 
     /// True if this source was the last one to write or delete a key, or may have been.
     boolean isFromSource(int database, String key) throws IOException {
-        MemorySegment row = table.find(hash(database, key), false);
+        MemorySegment row = table.find(rowOf(database, key), false);
         return get(row, SOURCE) == source || get(row, STATE) != get(row, EXPECTED);
     }
 
     /// True if the state of a key is not certain, because a write was interrupted or not read back.
     boolean isOpen(int database, String key) throws IOException {
-        MemorySegment row = table.find(hash(database, key), false);
+        MemorySegment row = table.find(rowOf(database, key), false);
         return get(row, STATE) != get(row, EXPECTED) || get(row, EXPECTED) == UNKNOWN;
     }
 
-    /// True if any state of a key counts as the import's.
+    /// True if the import has written a key without learning the result.
     boolean isUnknown(int database, String key) throws IOException {
-        return get(table.find(hash(database, key), false), EXPECTED) == UNKNOWN;
+        return get(table.find(rowOf(database, key), false), EXPECTED) == UNKNOWN;
     }
 
-    /// True if a key is as an import has left it, but for what has expired. A key that none has written is
-    /// absent.
+    /// True if a key is as an import has left it, apart from expiry. A key that no import has written is untouched
+    /// if it is absent. An unknown state counts as untouched only for a job that overwrites.
     boolean isUntouched(int database, String key, Content here) throws IOException {
-        MemorySegment row = table.find(hash(database, key), false);
+        MemorySegment row = table.find(rowOf(database, key), false);
         long state = state(here);
-        if (state == get(row, STATE) || state == get(row, EXPECTED) || get(row, EXPECTED) == UNKNOWN) return true;
+        if (get(row, EXPECTED) == UNKNOWN) return job.isOverwriting();
+        if (state == get(row, STATE) || state == get(row, EXPECTED)) return true;
         if (get(row, STATE) == 0) return false;
         long soonMillis = System.currentTimeMillis() + Expiry.CLOCK_ERROR_MILLIS_MAX;
         long deadlineMillis = get(row, DEADLINE);
@@ -196,7 +220,7 @@ final class Ledger implements AutoCloseable {
         return hasLostFields && here.lasting() == get(row, LASTING) && here.deadlineMillis() == deadlineMillis;
     }
 
-    /// True if the import may write or delete a key. An untouched one is then known to be in this very state.
+    /// True if the import may write or delete a key. The state of an untouched key is recorded.
     boolean mayReplace(int database, String key, Content here) throws IOException {
         if (!isUntouched(database, key, here)) return job.isOverwriting();
         if (!here.isAbsent() || hasValue(database, key)) confirm(database, key, here);
@@ -216,12 +240,28 @@ final class Ledger implements AutoCloseable {
 
     /// Records the state in which the import leaves a key.
     void confirm(int database, String key, Content now) throws IOException {
-        MemorySegment row = row(database, key);
+        confirm(rowOf(database, key), now, source);
+    }
+
+    /// True if the write of a state was announced, and is neither confirmed nor cancelled.
+    ///
+    /// @param name as of [#rowOf]
+    boolean expects(long name, Content next) throws IOException {
+        MemorySegment row = table.find(name, false);
+        return get(row, EXPECTED) == state(next) && get(row, STATE) != state(next);
+    }
+
+    /// Records the state in which the import of any source has left a key.
+    ///
+    /// @param name as of [#rowOf]
+    /// @param writer as of [#source]
+    void confirm(long name, Content now, long writer) throws IOException {
+        MemorySegment row = Objects.requireNonNull(table.find(name, true));
         set(row, STATE, state(now));
         set(row, LASTING, now.lasting());
         set(row, DEADLINE, now.deadlineMillis());
         set(row, FIELD_DEADLINE, now.fieldMillis());
-        set(row, SOURCE, source);
+        set(row, SOURCE, writer);
         set(row, EXPECTED, state(now));
     }
 
@@ -230,10 +270,11 @@ final class Ledger implements AutoCloseable {
     }
 
     private MemorySegment row(int database, String key) throws IOException {
-        return Objects.requireNonNull(table.find(hash(database, key), true));
+        return Objects.requireNonNull(table.find(rowOf(database, key), true));
     }
 
-    private long hash(int database, String key) {
+    /// The name of a key's row.
+    long rowOf(int database, String key) {
         return new Digest()
                 .add(database == LIBRARIES ? database : job.to().database().orElse(database))
                 .add(key)
@@ -250,6 +291,10 @@ final class Ledger implements AutoCloseable {
 
     @Override
     public void close() {
-        table.close();
+        try (table) {
+            if (receipts.isUsed()) settle();
+        } catch (IOException _) {
+            // The target is away, so the next run settles the receipts.
+        }
     }
 }

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// The libraries of functions at a target. As with keys, those that clients have written stay.
 record Libraries(Target target, Ledger ledger) {
@@ -51,15 +52,47 @@ record Libraries(Target target, Ledger ledger) {
         ledger.confirm(Ledger.LIBRARIES, "", Content.UNKNOWN); // see dropped()
         if (!here.equals(wanted)) {
             if (!ledger.mayReplace(Ledger.LIBRARIES, name, here)) return false;
-            ledger.expect(Ledger.LIBRARIES, name, wanted);
-            if (target.ask("FUNCTION", "LOAD", "REPLACE", code) instanceof RespClient.Refused(String why)) {
-                ledger.cancel(Ledger.LIBRARIES, name);
-                leftovers.addOther(why, "library " + name);
-                return true;
-            }
+            Object reply = change(name, here, wanted, "FUNCTION", "LOAD", "REPLACE", code);
+            if (reply instanceof RespClient.Refused(String why)) leftovers.addOther(why, "library " + name);
+            return reply != null;
         }
         ledger.confirm(Ledger.LIBRARIES, name, wanted);
         return true;
+    }
+
+    /// Changes a library that is expected in a former state. No command does that on a condition, so the
+    /// transaction also lists the library, and a client's change since the check is restored.
+    ///
+    /// @return the reply to the request; null if the library is kept
+    private @Nullable Object change(String name, Content former, Content next, String... request) throws IOException {
+        // If the import is killed now, the former state counts as a client's change, which is safe.
+        ledger.confirm(Ledger.LIBRARIES, name, next);
+        String[] listing = {"FUNCTION", "LIST", "LIBRARYNAME", name, "WITHCODE"};
+        for (long began = System.nanoTime(); ; ) {
+            try {
+                Object reply = target.transact(List.of(listing, request));
+                if (reply instanceof List<?> replies && replies.getFirst() instanceof List<?> listed) {
+                    String code = byName(listed).get(name);
+                    Content found = code == null ? Content.ABSENT : Content.ofCode(code);
+                    if (found.equals(next)) return "OK"; // by an earlier attempt
+                    boolean isKept = !found.equals(former) && !ledger.isOverwriting();
+                    if (isKept) restore(name, code);
+                    reply = isKept ? null : replies.getLast();
+                }
+                if (reply == null || reply instanceof RespClient.Refused)
+                    ledger.confirm(Ledger.LIBRARIES, name, former);
+                return reply;
+            } catch (Target.BrokenOffException broken) {
+                target.await(began, String.valueOf(broken.getMessage()));
+            }
+        }
+    }
+
+    /// @param code null if the client has deleted the library
+    private void restore(String name, @Nullable String code) throws IOException {
+        if (code == null) target.ask("FUNCTION", "DELETE", name);
+        else if (target.ask("FUNCTION", "LOAD", "REPLACE", code) instanceof RespClient.Refused(String why))
+            throw new MigrationException("a client has just changed library " + name + ", and must load it again: " + why);
     }
 
     /// The untouched libraries that came from this source, and that it has dropped.
@@ -82,10 +115,9 @@ record Libraries(Target target, Ledger ledger) {
     List<String> prune(Predicate<String> isDropped) throws IOException {
         List<String> deleted = new ArrayList<>();
         for (String name : dropped(isDropped)) {
-            ledger.expect(Ledger.LIBRARIES, name, Content.ABSENT);
-            if (target.ask("FUNCTION", "DELETE", name) instanceof RespClient.Refused) continue;
-            ledger.confirm(Ledger.LIBRARIES, name, Content.ABSENT);
-            deleted.add(name);
+            Content here = here(name);
+            if (ledger.isUntouched(Ledger.LIBRARIES, name, here)
+                    && "OK".equals(change(name, here, Content.ABSENT, "FUNCTION", "DELETE", name))) deleted.add(name);
         }
         return deleted;
     }

@@ -21,13 +21,16 @@ final class Loader implements Source.Reader {
     /// Attempts at a key that changes between its check and its write.
     private static final int ROUNDS_MAX = 3;
 
-    /// Ends the name under which a collection is tried out. It has no colon, so the key stays in its table.
+    /// Marks the name under which a value is built. It has no colon, so the key stays in its table.
     private static final String TRIAL = ".quorate-import-trial";
+
+    /// Longest key that the name of its trial repeats as a hash tag.
+    private static final int TAGGED_BYTES_MAX = 200;
 
     /// @param isNew whether the ledger expects the key to be absent, so that it needs no check
     private record Waiting(String key, long deadlineMillis, byte[] payload, Content content, boolean isNew) {
-        String[] request() {
-            return Loader.request(key, deadlineMillis, payload);
+        Replacement.Write over(Held former) {
+            return new Replacement.Write(former, content, request(key, deadlineMillis, payload));
         }
     }
 
@@ -39,7 +42,7 @@ final class Loader implements Source.Reader {
     private final IntConsumer onBatch;
     private final List<Waiting> waiting = new ArrayList<>();
 
-    /// Keys that have expired at the source, and that the target may have with an earlier, longer life.
+    /// Keys that have expired at the source. The target may have an earlier copy with a later deadline.
     private final List<String> expired = new ArrayList<>();
 
     private List<Waiting> sent = List.of();
@@ -77,7 +80,7 @@ final class Loader implements Source.Reader {
         return expiredCount;
     }
 
-    /// Stops an import that cannot go on beside a key of a client.
+    /// @throws MigrationException if a key of a client was kept
     void requireNoneKept() throws MigrationException {
         if (firstKept != null) throw Clash.at(firstKept);
     }
@@ -150,14 +153,15 @@ final class Loader implements Source.Reader {
         if (journal != null) journal.flush();
         if (waiting.isEmpty()) return;
         awaitSent();
-        List<String[]> requests = new ArrayList<>();
-        for (Waiting each : waiting) {
-            if (!each.isNew) continue;
-            if (!ledger.hasValue(database, each.key)) ledger.expect(database, each.key, each.content);
-            requests.add(Replacement.ifAbsent(each.request()));
-        }
         sent = List.copyOf(waiting);
-        pending = targets.of(database).begin(requests);
+        int number = database;
+        List<Replacement.Write> writes = sent.stream()
+                .filter(Waiting::isNew)
+                .map(each -> each.over(new Held(each.key, Content.ABSENT, "")))
+                .toList();
+        // Transactions would wait for each other, because all write receipts.
+        pending = targets.of(number)
+                .begin(writes, ledger.isOverwriting(), (lane, some) -> new Replacement(lane, number, ledger).apply(some));
         waiting.clear();
         waitingBytes = 0;
     }
@@ -169,12 +173,8 @@ final class Loader implements Source.Reader {
         Iterator<@Nullable Object> answers = replies.await().iterator();
         List<Waiting> rest = new ArrayList<>();
         for (Waiting each : sent) {
-            if (each.isNew && "OK".equals(answers.next())) {
-                written(each.key, each.content);
-                continue;
-            }
-            if (each.isNew) ledger.cancel(database, each.key);
-            rest.add(each);
+            if (each.isNew && "OK".equals(answers.next())) keyCount++;
+            else rest.add(each);
         }
         for (int round = 0; round < ROUNDS_MAX && !rest.isEmpty(); round++) rest = replace(rest);
         for (Waiting each : rest) keep(database, each.key);
@@ -187,24 +187,36 @@ final class Loader implements Source.Reader {
     private List<Waiting> replace(List<Waiting> keys) throws IOException {
         Target target = targets.of(database);
         List<Held> here = Held.small(target, keys.stream().map(Waiting::key).toList(), System.currentTimeMillis());
+        var replacement = new Replacement(target, database, ledger);
         List<Waiting> differing = new ArrayList<>();
         List<Replacement.Write> writes = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
             Waiting each = keys.get(i);
             if (!isToWrite(here.get(i), each.content, Content.Pieces.of(each.payload))) continue;
-            differing.add(each);
-            writes.add(new Replacement.Write(here.get(i), each.content, each.request()));
+            if (here.get(i).isWhole()) {
+                differing.add(each);
+                writes.add(each.over(here.get(i)));
+            } else {
+                String[] request = request(each.key, each.deadlineMillis, each.payload);
+                Object reply = replacement.applyWatched(each.key, each.content, request);
+                if (reply == null) keep(database, each.key);
+                else answered(each, reply);
+            }
         }
-        List<@Nullable Object> replies = new Replacement(target, database, ledger).apply(writes);
+        List<@Nullable Object> replies = replacement.apply(writes);
         List<Waiting> changed = new ArrayList<>();
         for (int i = 0; i < differing.size(); i++) {
-            Waiting each = differing.get(i);
-            if (replies.get(i) == null) changed.add(each);
-            else if (!(replies.get(i) instanceof RespClient.Refused(String why))) keyCount++;
-            else if (mayTakeParts(why, each.payload)) build(each.key, each.content, Content.Pieces.of(each.payload));
-            else leftovers.addRefused(why, each.key);
+            Object reply = replies.get(i);
+            if (reply == null) changed.add(differing.get(i));
+            else answered(differing.get(i), reply);
         }
         return changed;
+    }
+
+    private void answered(Waiting each, Object reply) throws IOException {
+        if (!(reply instanceof RespClient.Refused(String why))) keyCount++;
+        else if (mayBeBuilt(why, each.payload)) build(each.key, each.content, Content.Pieces.of(each.payload));
+        else leftovers.addRefused(why, each.key);
     }
 
     /// False for a key that is equal already, or is to be kept.
@@ -229,13 +241,13 @@ final class Loader implements Source.Reader {
         if (firstKept == null) firstKept = Dropped.name(number, key);
     }
 
-    /// True if the target has refused a collection, and may still take it by the commands of its type. Tables
-    /// without leaders carry out no `RESTORE`.
-    private static boolean mayTakeParts(String refusal, byte[] payload) {
+    /// True if [#build] may write a value that the target has refused. Tables without leaders have no `RESTORE`,
+    /// and a string may be too long for a transaction or a script.
+    private boolean mayBeBuilt(String refusal, byte[] payload) {
         Form.Kind kind = Dump.of(payload).form().kind();
-        return kind != Form.Kind.STRING
+        return (kind != Form.Kind.STRING || !ledger.isOverwriting())
                 && kind != Form.Kind.STREAM
-                && refusal.startsWith("ERR ")
+                && (refusal.startsWith("ERR ") || refusal.startsWith("CROSSSLOT "))
                 && !refusal.startsWith("ERR unknown command")
                 && !refusal.startsWith("ERR Bad data");
     }
@@ -244,10 +256,7 @@ final class Loader implements Source.Reader {
     static @Nullable String refusalBySize(Target target, String key, Content.Pieces pieces) throws IOException {
         List<String> refusals = new ArrayList<>();
         pieces.forEach(piece -> {
-            List<List<String[]>> batches = piece[0] == Form.STRING.code()
-                    ? List.of(List.<String[]>of(request(key, Expiry.NEVER, piece)))
-                    : new PieceCommands(key, new HeldDeadlines(false)).of(piece);
-            for (List<String[]> requests : batches) {
+            for (List<String[]> requests : new PieceCommands(key, new HeldDeadlines(false)).of(piece)) {
                 for (String[] request : requests) {
                     String refusal = target.refusalBySize(request);
                     if (refusal != null) refusals.add(refusal);
@@ -266,29 +275,51 @@ final class Loader implements Source.Reader {
         return deadlineMillis < 0 ? new String[] {"SET", key, text} : new String[] {"SET", key, text, "PXAT", millis};
     }
 
-    /// Writes a collection by the commands of its type. A former value is deleted only when the target has
-    /// taken the whole collection under another name.
+    /// Writes a value by the commands of its type. It is built under another name, and takes the place of the key
+    /// in one step. So no client sees or writes a part of it, and a value that is refused costs no key.
     private void build(String key, Content content, Content.Pieces pieces) throws IOException {
         Target target = targets.of(database);
         Held here = Held.large(target, key, System.currentTimeMillis());
         if (!isToWrite(here, content, pieces)) return;
-        String refusal = null;
-        if (!here.content().isAbsent()) {
-            target.ask("DEL", key + TRIAL); // an interrupted import may have left it
-            refusal = fill(key + TRIAL, content.deadlineMillis(), pieces);
-            target.ask("DEL", key + TRIAL);
-            if (refusal == null && !new Replacement(target, database, ledger).deleteLarge(key)) {
-                keep(database, key);
-                return;
-            }
+        if (ledger.isOverwriting() && here.content().isAbsent()) {
+            buildInPlace(key, content, pieces);
+            return;
         }
+        String trial = trialOf(key);
+        target.ask("DEL", trial); // an interrupted import may have left it
+        String refusal = fill(trial, content.deadlineMillis(), pieces);
+        if (refusal != null) {
+            leftovers.addRefused(refusal, key);
+            return;
+        }
+        Object reply;
+        try {
+            reply = new Replacement(target, database, ledger).applyWatched(key, content, "RENAME", trial, key);
+        } finally {
+            target.ask("DEL", trial);
+        }
+        if (reply == null) keep(database, key);
+        else if (!(reply instanceof RespClient.Refused(String why))) keyCount++;
+        else if (ledger.isOverwriting()) buildInPlace(key, content, pieces); // the table has no RENAME
+        else leftovers.addRefused(why, key);
+    }
+
+    /// The name under which a value is built. Within one slot, `RENAME` moves no element.
+    private static String trialOf(String key) {
+        boolean takesTag = key.length() <= TAGGED_BYTES_MAX && key.indexOf('{') < 0 && key.indexOf('}') < 0;
+        return key + TRIAL + (takesTag ? "{" + key + "}" : "");
+    }
+
+    private void buildInPlace(String key, Content content, Content.Pieces pieces) throws IOException {
+        ledger.expect(database, key, Content.UNKNOWN);
+        targets.of(database).ask("DEL", key);
+        String refusal = fill(key, content.deadlineMillis(), pieces);
         if (refusal == null) {
-            ledger.expect(database, key, Content.UNKNOWN);
-            refusal = fill(key, content.deadlineMillis(), pieces);
-            if (refusal != null) ledger.confirm(database, key, Content.ABSENT);
+            written(key, content);
+        } else {
+            ledger.confirm(database, key, Content.ABSENT);
+            leftovers.addRefused(refusal, key);
         }
-        if (refusal == null) written(key, content);
-        else leftovers.addRefused(refusal, key);
     }
 
     /// Fills a key that is absent. The commands must not be repeated, so a failure begins it anew.

@@ -36,6 +36,15 @@ record Paging(Asker server, String key, String type, int elements) {
         return new Paging(server, key, type);
     }
 
+    /// The server has answered a request for a page with an error.
+    static final class RefusedException extends MigrationException {
+        private static final long serialVersionUID = 1;
+
+        private RefusedException(String why) {
+            super(why);
+        }
+    }
+
     interface Asker {
         @Nullable
         Object ask(String... request) throws IOException;
@@ -93,7 +102,7 @@ record Paging(Asker server, String key, String type, int elements) {
 
     private List<?> listOf(@Nullable Object reply, String command) throws MigrationException {
         if (reply instanceof List<?> list) return list;
-        throw new MigrationException(command + " " + Dropped.printable(key) + " was refused: "
+        throw new RefusedException(command + " " + Dropped.printable(key) + " was refused: "
                 + (reply instanceof RespClient.Refused(String why) ? why : reply));
     }
 

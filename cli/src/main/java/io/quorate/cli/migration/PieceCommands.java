@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/// The commands that add a piece of a collection to a key.
+/// The commands that add a piece of a value to a key.
 record PieceCommands(String key, HeldDeadlines held) {
     /// Most elements of a command, and most commands of a batch.
     private static final int AT_ONCE = 1_000;
@@ -23,7 +23,12 @@ record PieceCommands(String key, HeldDeadlines held) {
     /// @return batches of commands
     List<List<String[]>> of(byte[] payload) {
         Dump dump = Dump.of(payload);
-        List<String[]> all = dump.form().kind() == Form.Kind.STREAM ? ofStream(dump, payload) : ofElements(dump);
+        List<String[]> all = switch (dump.form().kind()) {
+            case STRING ->
+                List.<String[]>of(new String[] {"SET", key, Digest.text(dump.elements().next())});
+            case STREAM -> ofStream(dump, payload);
+            case LIST, SET, HASH, SORTED_SET -> ofElements(dump);
+        };
         return all.stream().gather(Gatherers.windowFixed(AT_ONCE)).toList();
     }
 

@@ -2,7 +2,6 @@ package io.quorate.cli.migration;
 
 import io.quorate.cli.rdb.CommandReader.Step;
 import io.quorate.cli.rdb.RdbReader;
-import io.quorate.core.store.RowKey;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,10 +23,7 @@ final class Replay implements AutoCloseable {
     /// Most keys of one deletion. A cluster refuses one that exceeds the limits of a transaction.
     private static final int DELETED_KEYS_MAX = 2_000;
 
-    /// The mark lies in the last database, out of the way.
-    private static final int MARK_DATABASE = RowKey.DATABASES_MAX - 1;
-
-    /// Hears what has become of commands.
+    /// Callbacks with the results of commands.
     interface Observer {
         /// Requests for the transaction of some commands, in the database of the mark.
         default List<String[]> with(List<Step> steps) throws IOException {
@@ -46,7 +42,7 @@ final class Replay implements AutoCloseable {
         void refused(List<Step> steps, String why) throws IOException;
     }
 
-    /// The mark is neither in front of a batch nor behind it.
+    /// The mark has neither the position before a batch nor the position after it.
     static final class LostMarkException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -93,7 +89,7 @@ final class Replay implements AutoCloseable {
         this.observer = observer;
         markKey = "quorate-import:" + name;
         try (Target probe = targets.another(0)) {
-            markDatabase = probe.ask("SELECT", "" + MARK_DATABASE) instanceof RespClient.Refused ? 0 : MARK_DATABASE;
+            markDatabase = Receipts.homeAt(probe::ask);
         }
         own = targets.another(markDatabase);
     }
@@ -122,7 +118,7 @@ final class Replay implements AutoCloseable {
 
     /// Adds a command or a transaction of the log, and applies a full batch.
     ///
-    /// @param position that behind it, which no other has
+    /// @param position the unique position in the log after these steps
     void add(List<Step> steps, String position) throws IOException {
         List<Step> rest = new ArrayList<>(steps.size());
         for (Step step : steps) {
@@ -221,7 +217,9 @@ final class Replay implements AutoCloseable {
         String position = units.getLast().position();
         List<Step> steps = units.stream().flatMap(unit -> unit.steps().stream()).toList();
         boolean leavesDatabase = steps.stream().anyMatch(step -> Steps.otherDatabase(step) >= 0 && !targets.takesAll());
-        String refusal = leavesDatabase ? "MOVE and COPY between databases need --db all" : commit(steps, position);
+        String refusal = leavesDatabase
+                ? "MOVE and COPY between databases need --db all"
+                : commit(steps, position, units.size() > 1);
         if (refusal == null) return;
         if (steps.isEmpty()) throw new MigrationException(own + " refuses a transaction: " + refusal);
         if (units.size() == 1) {
@@ -234,22 +232,22 @@ final class Replay implements AutoCloseable {
     }
 
     /// @return the reason if the target refuses the transaction; null if it is committed
-    private @Nullable String commit(List<Step> steps, String position) throws IOException {
+    private @Nullable String commit(List<Step> steps, String position, boolean isDivisible) throws IOException {
         for (long began = System.nanoTime(); ; ) {
             try {
-                return attempt(steps, position);
+                return attempt(steps, position, isDivisible);
             } catch (Target.BrokenOffException broken) {
                 own.await(began, String.valueOf(broken.getMessage()));
             }
         }
     }
 
-    private @Nullable String attempt(List<Step> steps, String position) throws IOException {
-        List<String[]> watches = new ArrayList<>(guard == null ? List.of() : guard.begin(steps));
-        if (!watches.isEmpty()) {
-            // A table that refuses the watch refuses the transaction, too.
+    private @Nullable String attempt(List<Step> steps, String position, boolean isDivisible) throws IOException {
+        List<String[]> watches = new ArrayList<>(guard == null ? List.of() : guard.begin(steps, position));
+        String unguarded = guard != null && guard.isTooLarge(isDivisible) ? "the keys are too many to check" : null;
+        if (unguarded == null && !watches.isEmpty()) {
             watches.add(new String[] {"SELECT", "" + markDatabase});
-            own.askAllOnce(watches);
+            unguarded = firstRefusal(own.askAllOnce(watches));
         }
         // Each stage is checked before the next one is sent: no command must run outside the transaction.
         List<@Nullable Object> opened = own.askAllOnce(
@@ -260,9 +258,13 @@ final class Replay implements AutoCloseable {
             own.close();
             if (!position.equals(opened.get(1))) throw new LostMarkException();
             mark = position;
-            if (guard != null) guard.confirm(List.of());
+            if (guard != null) guard.confirmUnanswered();
             observer.unanswered(steps);
             return null;
+        }
+        if (unguarded != null) {
+            own.askOnce("DISCARD");
+            return unguarded;
         }
         List<String[]> reads;
         List<String[]> more;
@@ -289,12 +291,10 @@ final class Replay implements AutoCloseable {
         requests.add(new String[] {"SELECT", "" + markDatabase});
         requests.addAll(more);
         requests.add(new String[] {"SET", markKey, position});
-        String refusal = firstRefusal(own.askAllOnce(requests));
-        Object reply = own.askOnce(refusal == null ? "EXEC" : "DISCARD");
-        if (guard != null && !(reply instanceof List<?>)) guard.cancel();
-        if (refusal != null) return refusal;
+        Object reply = own.execute(requests);
+        if (guard != null && reply instanceof RespClient.Refused) guard.cancel();
         if (reply instanceof RespClient.Refused(String why)) return why;
-        if (!(reply instanceof List<?> replies)) return attempt(steps, position); // a watch has ended
+        if (!(reply instanceof List<?> replies)) return attempt(steps, position, isDivisible); // a watch has ended
         mark = position;
         if (guard != null) guard.confirm(replies.subList(readsPlace, replies.size()));
         observer.committed();

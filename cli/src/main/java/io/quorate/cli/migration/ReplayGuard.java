@@ -15,30 +15,36 @@ import org.jspecify.annotations.Nullable;
 /// Keeps a [Replay] from writing keys that clients have changed at the target, and the [Ledger] up to date.
 ///
 /// The keys of a batch are watched, read and checked before its transaction, and read again at the end of it. A
-/// large value would hold every batch up. It is checked once, and then only by the comparison at the switch.
+/// key that is too large for that is left in an unknown state, in which only a job that overwrites may write it.
 final class ReplayGuard {
-    private static final long VALUE_BYTES_MAX = 1 << 20;
+    /// Largest key that a transaction reads back. Reading it twice takes a second or two.
+    private static final long VALUE_BYTES_MAX = 32 << 20;
 
-    /// Most bytes that a transaction reads back. Further keys are read after it.
-    private static final long READ_BYTES_MAX = 2 << 20;
+    /// The same for a job that overwrites, which need not let large keys slow it down.
+    private static final long OVERWRITTEN_BYTES_MAX = 1 << 20;
+
+    /// Most bytes that a transaction of several logged commands reads back.
+    private static final long READ_BYTES_MAX = 64 << 20;
 
     /// Far below a node's limit for one connection.
     private static final int WATCHED_MAX = 4_000;
 
-    private record Key(int database, String name) {}
+    /// The keys of a batch in one database of the source.
+    ///
+    /// @param receipt the name of their receipt
+    /// @param small those that the transaction reads back
+    /// @param large those of which it only asks whether they exist
+    private record Part(int database, String receipt, List<String> small, List<String> large) {
+        List<String> all() {
+            return Stream.concat(small.stream(), large.stream()).toList();
+        }
+    }
 
     private final Targets targets;
     private final Ledger ledger;
     private final Steps.KeyReader onOverwritten;
-
-    /// The keys of the present batch, by their databases.
-    private final SortedMap<Integer, Set<String>> keys = new TreeMap<>();
-
-    /// The keys that the transaction reads back, in order.
-    private final List<Key> read = new ArrayList<>();
-
-    /// The keys whose states were known before the present attempt.
-    private final List<Key> checked = new ArrayList<>();
+    private final List<Part> parts = new ArrayList<>();
+    private long readBytes;
 
     /// @param onOverwritten takes each key of a client to which commands are applied, so that it is copied
     ///     again
@@ -50,11 +56,10 @@ final class ReplayGuard {
 
     /// Begins a batch.
     ///
+    /// @param position that of the log after it. All attempts use the same receipts, because one may be applied late
     /// @return the requests that watch its keys; they select other databases
-    List<String[]> begin(List<Step> steps) throws IOException {
-        keys.clear();
-        read.clear();
-        checked.clear();
+    List<String[]> begin(List<Step> steps, String position) throws IOException {
+        SortedMap<Integer, Set<String>> keys = new TreeMap<>();
         for (Step step : steps) {
             if (Steps.isUnknown(step)) continue;
             Steps.forEachKey(
@@ -63,85 +68,106 @@ final class ReplayGuard {
                     (database, key) -> keys.computeIfAbsent(database, _ -> new LinkedHashSet<>())
                             .add(key));
         }
+        parts.clear();
+        readBytes = 0;
+        for (var each : keys.entrySet()) parts.add(bySize(each.getKey(), List.copyOf(each.getValue()), position));
         List<String[]> requests = new ArrayList<>();
-        keys.forEach((database, names) -> {
-            requests.add(new String[] {"SELECT", "" + targets.numberFor(database)});
-            requests.add(Stream.concat(Stream.of("WATCH"), names.stream().limit(WATCHED_MAX))
-                    .toArray(String[]::new));
-        });
+        if (ledger.isOverwriting()) return requests;
+        for (Part part : parts) {
+            requests.add(selecting(part));
+            requests.add(Stream.concat(Stream.of("WATCH"), part.all().stream()).toArray(String[]::new));
+        }
         return requests;
+    }
+
+    private Part bySize(int database, List<String> keys, String position) throws IOException {
+        var part = new Part(database, ledger.receipts().nameOf(position + " " + database), new ArrayList<>(), new ArrayList<>());
+        List<@Nullable Object> sizes = Held.sizes(targets.of(database), keys);
+        for (int i = 0; i < keys.size(); i++) {
+            long bytes = sizes.get(i) instanceof Long known ? known : 0;
+            boolean isSmall = bytes <= (ledger.isOverwriting() ? OVERWRITTEN_BYTES_MAX : VALUE_BYTES_MAX);
+            (isSmall ? part.small : part.large).add(keys.get(i));
+            if (isSmall) readBytes += bytes;
+        }
+        return part;
+    }
+
+    private String[] selecting(Part part) {
+        return new String[] {"SELECT", "" + targets.numberFor(part.database)};
+    }
+
+    /// True if the batch is too large for one transaction.
+    ///
+    /// @param isDivisible whether it has several commands or transactions of the log
+    boolean isTooLarge(boolean isDivisible) {
+        int keyCount = parts.stream().mapToInt(part -> part.all().size()).sum();
+        return isDivisible && readBytes > READ_BYTES_MAX || !ledger.isOverwriting() && keyCount > WATCHED_MAX;
     }
 
     /// Checks the keys, and announces their writes.
     ///
     /// @return the requests that read keys back, for the end of the transaction; they select other databases
-    /// @throws MigrationException if a client has changed a key
+    /// @throws MigrationException if a client has changed a key, or may have
     List<String[]> check() throws IOException {
-        long[] bytes = {0};
-        for (var each : keys.entrySet()) {
-            int database = each.getKey();
-            List<String> known = new ArrayList<>();
-            for (String key : each.getValue()) if (!ledger.isUnknown(database, key)) known.add(key);
-            Held.forEach(targets.of(database), known, some -> {
-                for (Held held : some) {
-                    if (!ledger.isUntouched(database, held.key(), held.content())) {
-                        if (!ledger.isOverwriting()) throw Clash.at(Dropped.name(database, held.key()));
-                        onOverwritten.take(database, held.key());
-                    }
-                    checked.add(new Key(database, held.key()));
-                    int size = held.payload().length();
-                    if (size == 0 && !held.content().isAbsent() || size > VALUE_BYTES_MAX) continue;
-                    if (bytes[0] < READ_BYTES_MAX) read.add(new Key(database, held.key()));
-                    bytes[0] += size;
-                }
+        for (Part part : parts) {
+            Held.forEach(targets.of(part.database), ledger.isOverwriting() ? part.small : part.all(), some -> {
+                for (Held held : some) check(part.database, held);
             });
         }
-        for (Key key : checked) ledger.expect(key.database, key.name, Content.UNKNOWN);
         List<String[]> requests = new ArrayList<>();
-        for (int i = 0; i < read.size(); i++) {
-            if (beginsDatabase(i)) requests.add(new String[] {"SELECT", "" + targets.numberFor(read.get(i).database)});
-            Held.requests(read.get(i).name).forEach(requests::add);
+        for (Part part : parts) {
+            Content pending = Receipts.pending(part.receipt);
+            for (String key : part.all()) ledger.expect(part.database, key, pending);
+            requests.add(selecting(part));
+            requests.add(ledger.receipts()
+                    .ofStates(part.receipt, part.database, targets.numberFor(part.database), part.small));
+            for (String key : part.small) Held.requests(key).forEach(requests::add);
+            for (String key : part.large) requests.add(new String[] {"EXISTS", key});
         }
+        requests.addAll(ledger.receipts().deletingSpent());
         return requests;
     }
 
-    private boolean beginsDatabase(int index) {
-        return index == 0 || read.get(index - 1).database != read.get(index).database;
+    private void check(int database, Held held) throws IOException {
+        if (ledger.isUntouched(database, held.key(), held.content())) return;
+        String name = Dropped.name(database, held.key());
+        if (ledger.isOverwriting()) onOverwritten.take(database, held.key());
+        else if (!ledger.isUnknown(database, held.key())) throw Clash.at(name);
+        else
+            throw new MigrationException(name + " is too large to be read after each of its writes, so the import could"
+                    + " replace a client's write to it without noticing. Make sure that no client writes the keys of"
+                    + " the source here, and run again with --overwrite");
     }
 
     /// Learns that the batch was not applied.
     void cancel() throws IOException {
-        for (Key key : checked) ledger.cancel(key.database, key.name);
+        for (Part part : parts) for (String key : part.all()) ledger.cancel(part.database, key);
     }
 
     /// Records the keys of a batch that was applied.
     ///
-    /// @param replies to the requests of [#check], if that was called
+    /// @param replies to the requests of [#check]
     void confirm(List<?> replies) throws IOException {
         long nowMillis = System.currentTimeMillis();
         Iterator<?> answers = replies.iterator();
-        for (int i = 0; i < read.size(); i++) {
-            if (beginsDatabase(i)) answers.next();
-            Key key = read.get(i);
-            ledger.confirm(
-                    key.database,
-                    key.name,
-                    Held.of(key.name, answers.next(), answers.next(), nowMillis).content());
-        }
-        for (var each : keys.entrySet()) {
-            int database = each.getKey();
-            List<String> rest = new ArrayList<>();
-            for (String key : each.getValue()) if (ledger.isUnknown(database, key)) rest.add(key);
-            List<@Nullable Object> sizes = Held.sizes(targets.of(database), rest);
-            List<String> small = new ArrayList<>();
-            for (int i = 0; i < rest.size(); i++) {
-                if (sizes.get(i) instanceof Long bytes && bytes > VALUE_BYTES_MAX)
-                    ledger.confirm(database, rest.get(i), Content.UNKNOWN);
-                else small.add(rest.get(i));
+        for (Part part : parts) {
+            answers.next(); // SELECT
+            answers.next(); // the receipt
+            for (String key : part.small) {
+                Held held = Held.of(key, answers.next(), answers.next(), nowMillis);
+                ledger.confirm(part.database, key, held.content());
             }
-            Held.forEach(targets.of(database), small, some -> {
-                for (Held held : some) ledger.confirm(database, held.key(), held.content());
-            });
+            for (String key : part.large) {
+                boolean isAbsent = Long.valueOf(0).equals(answers.next());
+                ledger.confirm(part.database, key, isAbsent ? Content.ABSENT : Content.UNKNOWN);
+            }
+            ledger.receipts().spend(part.receipt);
         }
+    }
+
+    /// Records the keys of a batch that was applied, and whose replies are lost.
+    void confirmUnanswered() throws IOException {
+        ledger.receipts().settle(targets.of(0));
+        for (Part part : parts) for (String key : part.large) ledger.confirm(part.database, key, Content.UNKNOWN);
     }
 }

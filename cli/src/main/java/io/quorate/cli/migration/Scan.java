@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// A running source, which is read with ordinary commands: one server, or all masters of a Redis Cluster.
 final class Scan implements Source, Closeable {
     private static final String KEYS_AT_ONCE = "1000";
+    private static final String SAYS = "the source says ";
 
     private final List<Master> masters;
     private final Job job;
@@ -48,8 +49,7 @@ final class Scan implements Source, Closeable {
     /// Begins to watch the source for writes.
     ///
     /// @param scratch a folder for large values
-    /// @param isFollowed whether the target has the source's own deadlines and libraries, from a replication
-    ///     stream
+    /// @param isFollowed whether a replication stream has brought the deadlines and libraries to the target
     Scan(List<Master> masters, Job job, Path scratch, boolean isFollowed) throws IOException {
         this.masters = masters;
         this.job = job;
@@ -67,7 +67,8 @@ final class Scan implements Source, Closeable {
         return names;
     }
 
-    /// A text that changes when the source may have gone back to older data: by a restart, or as a replica.
+    /// The identities of the source's processes and replication histories. If they change, the source may have gone
+    /// back to older data.
     String processes() throws IOException {
         SortedSet<String> all = new TreeSet<>();
         for (Master master : masters) {
@@ -124,7 +125,7 @@ final class Scan implements Source, Closeable {
             } else if (listed instanceof RespClient.Refused(String why) && !isFollowed) {
                 String count = Master.find(master.about(), "number_of_libraries");
                 if (count.isEmpty() ? why.startsWith("NOPERM") : !count.equals("0"))
-                    reader.unreadable(Ledger.LIBRARIES, "*", why);
+                    reader.unreadable(Ledger.LIBRARIES, "*", SAYS + why);
             }
         }
     }
@@ -175,9 +176,9 @@ final class Scan implements Source, Closeable {
             String key = keys.get(i);
             if (dumps.get(i) instanceof RespClient.Refused(String why)) {
                 if (!why.startsWith("ERR") || !readInPages(client, expiry, database, key, reader))
-                    reader.unreadable(database, key, why);
+                    reader.unreadable(database, key, SAYS + why);
             } else if (deadlines[i] == Expiry.HIDDEN) {
-                reader.unreadable(database, key, "nothing of its expiry time: allow PEXPIRETIME and PTTL");
+                reader.unreadable(database, key, "the source hides its expiry time: allow PEXPIRETIME and PTTL");
             } else if (dumps.get(i) instanceof String payload && deadlines[i] != Expiry.GONE) {
                 give(database, key, deadlines[i], Export.bytes(payload), scratch, reader);
             }
@@ -221,8 +222,9 @@ final class Scan implements Source, Closeable {
         }
         try (InputStream in = Files.newInputStream(file, StandardOpenOption.DELETE_ON_CLOSE)) {
             new RdbReader(new Input(in), reader).read(scratch);
-        } catch (DamageException _) {
-            reader.unreadable(database, key, "that it has changed while it was read");
+        } catch (DamageException damage) {
+            // Pages that do not fit together may come from a write in between, which the verdict then reports.
+            reader.unreadable(database, key, "its pages cannot be put together: " + damage.getMessage());
         }
         return true;
     }
@@ -256,7 +258,7 @@ final class Scan implements Source, Closeable {
         return ask(clientOf(master), requests).getLast() instanceof Long bytes ? bytes : 0;
     }
 
-    /// Tells of a library's name whether the source is known to lack it.
+    /// A test that is true for the name of a library that the source certainly lacks.
     Predicate<String> droppedLibraries() throws IOException {
         Set<String> names = new HashSet<>();
         for (Master master : masters) {
@@ -266,7 +268,7 @@ final class Scan implements Source, Closeable {
         return name -> !names.contains(name);
     }
 
-    /// A kept connection that the source has not closed for being idle.
+    /// The connection to a master. It is opened again if the source has closed it for being idle.
     private RespClient clientOf(Master master) throws IOException {
         RespClient client = open.get(master.server());
         try {

@@ -19,6 +19,8 @@ interface Source {
         }
 
         /// Learns of something that the source does not show.
+        ///
+        /// @param why a few words that follow the key's name
         default void unreadable(int database, String key, String why) throws IOException {}
     }
 

@@ -46,7 +46,7 @@ final class Target implements AutoCloseable {
 
     /// A target that connects with its first request.
     ///
-    /// @param waitsOn hears of each trouble, and tells whether to wait for longer than a minute
+    /// @param waitsOn takes the reason of each failed attempt, and tells whether to wait for longer than a minute
     Target(Server server, int database, Predicate<String> waitsOn) {
         this.server = server;
         this.database = database;
@@ -66,9 +66,13 @@ final class Target implements AutoCloseable {
         }
     }
 
-    /// Opens a further connection to the same database.
-    Target another() throws IOException {
-        return new Target(server, database);
+    int database() {
+        return database;
+    }
+
+    /// A further connection to a database of the same server, which the caller closes.
+    Target another(int number) {
+        return new Target(server, number, waitsOn);
     }
 
     /// The reason why a request is too large for this server; null if it is not.
@@ -110,19 +114,27 @@ final class Target implements AutoCloseable {
         List<@Nullable Object> await() throws IOException;
     }
 
-    /// As [#askAll], in any order and on further connections. The caller may do other work until it awaits the replies.
-    Pending begin(List<String[]> requests) {
+    /// Sends some of the items of a batch.
+    interface Sender<T> {
+        /// @return a reply for each item
+        List<@Nullable Object> send(Target lane, List<T> items) throws IOException;
+    }
+
+    /// Sends a batch on further connections. The caller may do other work until it awaits the replies.
+    ///
+    /// @param isDivisible whether parts of the batch may be sent at the same time
+    <T> Pending begin(List<T> items, boolean isDivisible, Sender<T> sender) {
         List<FutureTask<List<@Nullable Object>>> tasks = new ArrayList<>();
-        int each = Math.max(LANE_REQUESTS_MIN, Math.ceilDiv(requests.size(), LANES));
-        for (int from = 0; from < requests.size(); from += each) {
-            if (lanes.size() == tasks.size()) lanes.add(new Target(server, database, waitsOn));
+        int each = isDivisible ? Math.max(LANE_REQUESTS_MIN, Math.ceilDiv(items.size(), LANES)) : items.size();
+        for (int from = 0; from < items.size(); from += each) {
+            if (lanes.size() == tasks.size()) lanes.add(another(database));
             Target lane = lanes.get(tasks.size());
-            List<String[]> part = requests.subList(from, Math.min(requests.size(), from + each));
-            tasks.add(new FutureTask<>(() -> lane.askAll(part)));
+            List<T> part = items.subList(from, Math.min(items.size(), from + each));
+            tasks.add(new FutureTask<>(() -> sender.send(lane, part)));
             Thread.startVirtualThread(tasks.getLast());
         }
         return () -> {
-            List<@Nullable Object> replies = new ArrayList<>(requests.size());
+            List<@Nullable Object> replies = new ArrayList<>(items.size());
             try {
                 for (var task : tasks) replies.addAll(task.get());
                 return replies;
@@ -239,6 +251,28 @@ final class Target implements AutoCloseable {
             close();
             throw new BrokenOffException("" + broken.getMessage());
         }
+    }
+
+    /// Runs requests as one transaction.
+    ///
+    /// @return the reply to `EXEC`, or the first refusal of a request
+    /// @throws BrokenOffException as [#askOnce] does
+    @Nullable
+    Object transact(List<String[]> requests) throws IOException {
+        // Each stage is checked before the next one is sent: no command must run outside the transaction.
+        if (askOnce("MULTI") instanceof RespClient.Refused refusal) return refusal;
+        return execute(requests);
+    }
+
+    /// As [#transact], after `MULTI`.
+    @Nullable
+    Object execute(List<String[]> requests) throws IOException {
+        for (Object queued : askAllOnce(requests)) {
+            if (!(queued instanceof RespClient.Refused)) continue;
+            askOnce("DISCARD");
+            return queued;
+        }
+        return askOnce("EXEC");
     }
 
     static void pause() throws MigrationException {

@@ -28,7 +28,7 @@ final class Verdict implements Comparison.Findings {
     /// The keys that are not equal, with their databases. `SCAN` and the journals may name a key twice.
     private final Set<String> counted = new HashSet<>();
 
-    /// @param missing what is known to be missing, beside the keys that the comparison finds
+    /// @param missing the keys that are known to be missing; the comparison adds those that it finds
     /// @param onUnequal takes each key that a further run has to copy again
     Verdict(Job job, Leftovers missing, Steps.KeyReader onUnequal) {
         this.job = job;

@@ -2,8 +2,8 @@
 ///
 /// Begin at [Migration], which reads a running server by a [Scan]. [FileImport] reads files, and [Following] a
 /// replication stream. All three give values to a [Loader] and end with the same [Verdict]; the last two give
-/// commands to a [Replay]. The [Ledger] tells the keys of imports from those of clients. [Export] writes a
-/// file.
+/// commands to a [Replay]. The [Ledger] tells the keys of imports from those of clients, and [Receipts]
+/// complete it after an interruption. [Export] writes a file.
 ///
 /// May use `cluster`, `core`, `progress`, `rdb`, `server.client`, `server.config` and `server.tls`. Used by `cli`.
 /// Holds: copying a key twice has the same result as copying it once, so an interrupted step is simply repeated. A

@@ -3,7 +3,6 @@ package io.quorate.cli.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.cli.node.Launched;
 import io.quorate.cli.rdb.RdbWriter;
 import io.quorate.core.command.RedisServer;
 import io.quorate.server.client.RespClient;
@@ -17,14 +16,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +31,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class PeersTest {
     private static final String NEWEST = "QUORATE_NEWEST_REDIS";
-    private static @Nullable Launched node;
+
+    @RegisterExtension
+    static final EmptyNode NODE = new EmptyNode("8MiB");
 
     @TempDir
     private Path folder;
@@ -42,20 +41,9 @@ class PeersTest {
     private final StringWriter said = new StringWriter();
     private int port;
 
-    @BeforeAll
-    static void start(@TempDir Path data) throws IOException {
-        node = Launched.start(data, List.of(), "--set", "durability=buffered");
-    }
-
-    @AfterAll
-    static void stop() {
-        if (node != null) node.close();
-    }
-
     @BeforeEach
-    void empty() throws IOException {
-        port = Objects.requireNonNull(node).port();
-        ask(port, "FLUSHALL");
+    void findNode() throws IOException {
+        port = NODE.port();
     }
 
     private static @Nullable Object ask(int port, String... request) throws IOException {

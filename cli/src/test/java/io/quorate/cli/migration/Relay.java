@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Gives a server an address that outlasts its restarts, and acts at a chosen point of its replies.
@@ -38,6 +39,14 @@ final class Relay implements Closeable {
     synchronized void after(long bytes, @Nullable Action next) {
         bytesLeft = bytes;
         action = next;
+    }
+
+    /// Acts before the first reply at which another connection gets a certain answer from the server.
+    void once(String request, Predicate<String> isDue, Action next) {
+        after(0, () -> {
+            if (isDue.test(Redises.ask(serverPort, request))) next.run();
+            else once(request, isDue, next);
+        });
     }
 
     private synchronized void count(int bytes) throws IOException {

@@ -11,41 +11,30 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Status 0 of an import means that every key of the source is here, and that nothing else was harmed.
 @Tag("faults")
 class SuccessTest {
-    private static @Nullable Launched node;
+    @RegisterExtension
+    static final EmptyNode NODE = new EmptyNode("1MiB");
 
     @TempDir
     private Path folder;
 
     private int port;
 
-    @BeforeAll
-    static void start(@TempDir Path data) throws IOException {
-        node = Launched.start(data, List.of(), "--set=durability=buffered", "--set=proto-max-bulk-len=1MiB");
-    }
-
-    @AfterAll
-    static void stop() {
-        if (node != null) node.close();
-    }
-
     @BeforeEach
-    void empty() throws IOException {
-        port = Objects.requireNonNull(node).port();
-        ask(port, "FLUSHALL");
+    void findNode() throws IOException {
+        port = NODE.port();
     }
 
     @Test
@@ -115,6 +104,28 @@ class SuccessTest {
             MoveInTest.await(() -> ask(source.port(), "SET beat 1").equals("OK") && ended.isDone());
             assertThat(end(scan, 3)).contains("still changing", "Stop its writers");
             end(importing(source), 0);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+    void aKilledImportKnowsWhatItsLastBatchHasWritten(boolean isFollowing, boolean isDeleted) throws Exception {
+        int direct = port;
+        try (var source = redis();
+                var target = new Relay(direct)) {
+            port = target.port();
+            var killed = new CompletableFuture<Launched>();
+            target.once("EXISTS session", "1"::equals, () -> killed.join().close());
+            if (isFollowing) killed.complete(follow(source));
+            source.run("MSET", "session", "1", "balance", "100");
+            if (!isFollowing) killed.complete(importing(source));
+            assertThat(killed.join().awaitEnd()).isNotZero();
+            if (isDeleted) ask(direct, "DEL session");
+            source.run("MSET", "session", "2", "balance", "90");
+            if (isFollowing && !isDeleted) switchOver(follow(source), 0);
+            else end(isFollowing ? importing(source, "--follow") : importing(source), isDeleted ? 1 : 0);
+            assertThat(ask(direct, "GET session")).isEqualTo(isDeleted ? "null" : "2");
+            if (!isDeleted) assertThat(ask(direct, "INFO keyspace")).doesNotContain("db15");
         }
     }
 
@@ -209,7 +220,7 @@ class SuccessTest {
         ask(port, "SET foreign 1");
         try (var source = redis()) {
             source.run("SADD", "hot:set", "a", "b");
-            try (var following = follow(source)) {
+            try (var following = follow(source, "--overwrite")) {
                 for (int i = 0; i < 300; i++) source.run("PFADD", "visitors", "" + i);
                 for (String line :
                         List.of("PFCOUNT visitors", "INCR hot:n", "HSET hot:h f v", "SET k 1", "DEL k foreign"))
@@ -219,7 +230,7 @@ class SuccessTest {
             assertThat(ask(port, "GET foreign")).isEqualTo("1");
             assertThat(end(importing(source), 0)).contains("4 keys are equal");
             source.run("PEXPIREAT", "hot:set", Contents.DEADLINE);
-            assertThat(end(importing(source), 1)).contains("without TTLs", "(hot:set)");
+            assertThat(end(importing(source, "--overwrite"), 1)).contains("without TTLs", "(hot:set)");
         }
     }
 

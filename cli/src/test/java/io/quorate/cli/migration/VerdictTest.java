@@ -1,27 +1,24 @@
 package io.quorate.cli.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.cli.migration.Importer.Way;
 import io.quorate.cli.migration.Redises.Kind;
-import io.quorate.cli.node.Launched;
 import io.quorate.core.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,7 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @Tag("faults")
 class VerdictTest {
-    private static @Nullable Launched node;
+    @RegisterExtension
+    static final EmptyNode NODE = new EmptyNode("1MiB");
 
     @TempDir
     private Path folder;
@@ -40,21 +38,10 @@ class VerdictTest {
     private int port;
     private Importer importer;
 
-    @BeforeAll
-    static void start(@TempDir Path data) throws IOException {
-        node = Launched.start(data, List.of(), "--set=durability=buffered", "--set=proto-max-bulk-len=1MiB");
-    }
-
-    @AfterAll
-    static void stop() {
-        if (node != null) node.close();
-    }
-
     @BeforeEach
-    void empty() throws IOException {
-        port = Objects.requireNonNull(node).port();
+    void findNode() throws IOException {
+        port = NODE.port();
         importer = new Importer(folder, port);
-        here("FLUSHALL");
     }
 
     private String here(String line) throws IOException {
@@ -130,6 +117,109 @@ class VerdictTest {
             assertThat(here("GET balance")).isEqualTo("150");
             expect(Outcome.WHOLE, Way.FOLLOW, source, true);
             assertThat(here("GET balance")).isEqualTo("90");
+        }
+    }
+
+    @Test
+    void theStreamReplacesNoWriteToALargeKey() throws Exception {
+        try (var source = new Redises(Kind.SINGLE, folder)) {
+            fillLargeHash(source);
+            importer.whileFollowing(() -> {
+                source.write("HSET hash balance 100");
+                await("HGET hash balance", "100");
+                here("HSET hash balance 150");
+                source.write("HSET hash balance 90");
+            });
+            expect(Outcome.FAILED, Way.FOLLOW, source, false);
+            assertThat(here("HGET hash balance")).isEqualTo("150");
+            expect(Outcome.WHOLE, Way.FOLLOW, source, true);
+        }
+    }
+
+    private static void fillLargeHash(Redises source) throws IOException {
+        for (int i = 0; i < 8; i++) source.write("HSET hash " + i + " " + "v".repeat(400_000));
+    }
+
+    private void await(String request, String reply) throws IOException {
+        try {
+            MoveInTest.await(() -> here(request).equals(reply));
+        } catch (Exception failure) {
+            throw new IOException(failure);
+        }
+    }
+
+    @Test
+    void aLargeValueReplacesNoWriteWhileItArrives() throws Exception {
+        try (var source = new Redises(Kind.SINGLE, folder);
+                var target = new Relay(port)) {
+            fillLargeHash(source);
+            importer = new Importer(folder, target.port());
+            target.once("DBSIZE", "1"::equals, () -> here("HSET hash 0 a 1 a 2 a 3 a 4 a 5 a 6 a 7 a"));
+            expect(Outcome.FAILED, Way.SCAN, source, false);
+            assertThat(here("HVALS hash") + here("DBSIZE")).isEqualTo("[a, a, a, a, a, a, a, a]1");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Way.class)
+    void aWriteWhoseReplyIsLostUndoesNoDeletion(Way way) throws Exception {
+        try (var source = new Redises(Kind.SINGLE, folder);
+                var target = new Relay(port)) {
+            importer = new Importer(folder, target.port());
+            target.once("EXISTS session", "1"::equals, () -> {
+                here("DEL session");
+                throw new IOException("cut");
+            });
+            if (way == Way.FOLLOW) importer.whileFollowing(() -> source.write("MSET session 1 other 1"));
+            else source.write("MSET session 1 other 1");
+            expect(Outcome.FAILED, way, source, false);
+            assertThat(here("MGET session other")).as(importer::said).isEqualTo("[null, 1]");
+        }
+    }
+
+    @Test
+    void aLibraryThatAClientLoadsAfterTheCheckStays() throws Exception {
+        String code = "#!lua\tname=shared\nredis.register_function('f',function()return(%d)end)";
+        try (var source = new Redises(Kind.SINGLE, folder);
+                var target = new Relay(port)) {
+            assertThat(source.write("FUNCTION LOAD " + code.formatted(1))).isEqualTo("shared");
+            importer = new Importer(folder, target.port());
+            here("CONFIG RESETSTAT");
+            target.once(
+                    "INFO commandstats",
+                    calls -> calls.contains("cmdstat_function"),
+                    () -> here("FUNCTION LOAD " + code.formatted(2)));
+            expect(Outcome.FAILED, Way.SCAN, source, false);
+            assertThat(here("FCALL f 0")).isEqualTo("2");
+        } finally {
+            here("FUNCTION FLUSH");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SCAN", "FOLLOW"})
+    void aTableWithoutConditionalWritesNeedsOverwrite(Way way) throws Exception {
+        here("TABLE CREATE hot salt=2");
+        try (var source = new Redises(Kind.SINGLE, folder)) {
+            if (way == Way.FOLLOW) importer.whileFollowing(() -> source.write("INCR hot:count"));
+            else source.write("INCR hot:count");
+            expect(Outcome.FAILED, way, source, false);
+            assertThat(importer.said()).contains("table hot has salt", "--overwrite");
+            assertThat(here("GET hot:count")).isEqualTo("null");
+            expect(Outcome.WHOLE, way, source, true);
+        } finally {
+            here("TABLE DROP hot FORCE");
+        }
+    }
+
+    @Test
+    void aMissingRightToReadPagesIsNamed() throws Exception {
+        here("HSET hash field value");
+        here("ACL SETUSER reader on >secret ~* +@all -hscan");
+        try (var target = new Target(Server.of("redis://reader:secret@127.0.0.1:" + port), 0)) {
+            assertThatThrownBy(() -> Held.large(target, "hash", 0)).hasMessageContaining("NOPERM");
+        } finally {
+            here("ACL DELUSER reader");
         }
     }
 

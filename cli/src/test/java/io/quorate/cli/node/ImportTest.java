@@ -182,7 +182,12 @@ class ImportTest {
             source.ask("RPUSH", "likes:list", "a", "b");
             source.ask("XADD", "likes:stream", "*", "a", "b");
 
-            var copied = copy(from.port(), cluster.port(0));
+            var refused = copy(from.port(), cluster.port(0));
+            assertThat(refused.awaitEnd()).as(refused::output).isEqualTo(1);
+            assertThat(refused.output()).contains("has no leaders, so the import could replace", "--overwrite");
+            assertThat(target.ask("DBSIZE")).isEqualTo(0L);
+
+            var copied = copy(from.port(), cluster.port(0), "--overwrite");
             assertThat(copied.awaitEnd()).as(copied::output).isEqualTo(1);
             assertThat(copied.output())
                     .contains("(device:set)", "(likes:list)", "(likes:stream)", "6 keys are equal, 0 differ");
@@ -197,9 +202,9 @@ class ImportTest {
             assertThat(target.ask("DBSIZE")).isEqualTo(6L);
 
             source.ask("FLUSHALL");
-            var pruned = copy(from.port(), cluster.port(1), "--prune");
+            var pruned = copy(from.port(), cluster.port(1), "--prune", "--overwrite");
             assertThat(pruned.awaitEnd()).as(pruned::output).isZero();
-            assertThat(target.ask("KEYS", "*")).as(pruned::output).isEqualTo(List.of("likes:count"));
+            assertThat(target.ask("KEYS", "*")).as(pruned::output).isEqualTo(List.of());
         }
     }
 

@@ -194,6 +194,13 @@ class ReleasedDataTest {
             assertThat(export.awaitEnd()).as(export::output).isOne();
             assertThat(export.output()).contains("has no leaders", "--join");
             assertThat(file).doesNotExist();
+            try (var client = new RespClient(node.port())) {
+                for (String command : List.of("'DBSIZE'", "'KEYS', '*'", "'FLUSHALL'")) {
+                    assertThat(client.ask("EVAL", "return redis.call(" + command + ")", "0"))
+                            .asString()
+                            .contains("has no leaders", "--join");
+                }
+            }
         }
     }
 

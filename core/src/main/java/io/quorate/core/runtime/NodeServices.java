@@ -189,6 +189,11 @@ public final class NodeServices {
         }
 
         @Override
+        public void requireServed(Command command, byte[][] arguments) {
+            shard().requireServed(command, arguments);
+        }
+
+        @Override
         public boolean isWhole(int partition) {
             return shard().isWhole(partition);
         }

@@ -109,6 +109,7 @@ final class ScriptCalls implements Calls {
             outer.effect(() -> node.show(part.database(), arguments));
         }
         try {
+            node.requireServed(command, arguments);
             Reply reply = run(command, part);
             database = part.database();
             if (!(reply instanceof Reply.Error) && callCount <= SHOWN_MAX) node.use(outer, command, part);

@@ -25,6 +25,9 @@ public interface Surroundings {
     /// True if a partition has all keys, so that commands about all keys may run in it.
     boolean isWhole(int partition);
 
+    /// Refuses a command about all keys that would leave out keys which the node keeps and cannot serve.
+    default void requireServed(Command command, byte[][] arguments) {}
+
     /// The script that runs for longer than a turn of the shard's thread, if there is one.
     LongScript longScript();
 

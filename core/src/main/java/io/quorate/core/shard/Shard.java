@@ -427,6 +427,11 @@ public final class Shard {
         return partitions.isIn(partition, key);
     }
 
+    /// See [Partitions#requireServed].
+    public void requireServed(Command command, byte[][] arguments) {
+        partitions.requireServed(command, arguments);
+    }
+
     /// True if a script in a partition, or over several, may call commands about all keys.
     public boolean isWhole(int partition) {
         return partition == Target.SEVERAL

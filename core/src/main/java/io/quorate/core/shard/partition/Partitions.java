@@ -119,6 +119,9 @@ public interface Partitions {
         throw new IllegalStateException("a single node has one partition");
     }
 
+    /// Refuses a count, a listing or a flush that would leave out keys which this node keeps and cannot serve.
+    default void requireServed(Command command, byte[][] arguments) {}
+
     /// True if a partition has the keys of all slots.
     default boolean isWhole(int partition) {
         return true;

@@ -68,22 +68,19 @@ final class StandalonePartitions implements Partitions, TargetResolver {
         if (!isOfKeys && command.keys().isEmpty()) {
             return Watermarks.isWhole(command) ? tables.targetOfTime() : tables.targetOfNoKey();
         }
-        if (tables.hasUnserved()) refuseIncomplete(request);
+        if (tables.hasUnserved()) MultiState.partsOf(request).forEach(part -> requireServed(part.command(), part.arguments()));
         if (tables.isDefaultAlone()) return tables.target();
         List<byte[]> keys = request.options().withKeys(MultiState.keysOf(request));
         return keys.isEmpty() ? tables.targetOfAll() : tables.targetOf(keys);
     }
 
-    /// A count, a listing or a flush must not leave out the keys that this node keeps and cannot serve.
-    private void refuseIncomplete(Request request) {
-        for (var part : MultiState.partsOf(request)) {
-            if (!Keyspace.maySpan(part.command())) continue;
-            tables.refuseUnserved(part.command()
-                    .reach()
-                    .map(finder -> finder.of(part.arguments()))
-                    .orElse(Reach.READS_ALL)
-                    .pattern());
-        }
+    @Override
+    public void requireServed(Command command, byte[][] arguments) {
+        if (!tables.hasUnserved() || !Keyspace.maySpan(command)) return;
+        tables.refuseUnserved(command.reach()
+                .map(finder -> finder.of(arguments))
+                .orElse(Reach.READS_ALL)
+                .pattern());
     }
 
     @Override
