@@ -5,6 +5,7 @@ import io.quorate.core.rdb.PackedStrings;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
+import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +22,7 @@ public final class Input {
     private static final int COMPRESSED = 0xc3;
 
     private final InputStream in;
-    private final byte[] buffer = new byte[BUFFER_BYTES];
+    private final byte[] buffer;
     private int at;
     private int end;
     private long bufferPosition;
@@ -34,7 +35,17 @@ public final class Input {
     private @Nullable ByteSink copy;
 
     public Input(InputStream in) {
+        this(in, BUFFER_BYTES);
+    }
+
+    /// Most payloads are small, and a full buffer for each would cost more than reading it.
+    Input(byte[] payload) {
+        this(new ByteArrayInputStream(payload), Math.clamp(payload.length, 1, BUFFER_BYTES));
+    }
+
+    private Input(InputStream in, int bufferBytes) {
         this.in = in;
+        buffer = new byte[bufferBytes];
     }
 
     /// Number of bytes that were read.

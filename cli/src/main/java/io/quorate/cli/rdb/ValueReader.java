@@ -6,7 +6,6 @@ import io.quorate.core.rdb.Form;
 import io.quorate.core.rdb.PackedStrings;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.MalformedException;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -28,7 +27,7 @@ public record ValueReader(Input input, int version, Path scratch) {
     ///
     /// @throws MalformedException if its form is unknown
     public static Value ofPayload(byte[] payload, Path scratch) throws IOException {
-        var input = new Input(new ByteArrayInputStream(payload));
+        var input = new Input(payload);
         int version = Dump.version(payload);
         return new ValueReader(input, version, scratch).read(Form.of(input.next(), version));
     }
