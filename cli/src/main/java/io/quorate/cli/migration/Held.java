@@ -77,7 +77,8 @@ record Held(String key, Content content, String payload) {
         return new Held(key, Content.of(Content.Pieces.of(Export.bytes(payload)), millis, nowMillis), payload);
     }
 
-    /// Empty if the key is no collection, has changed its type meanwhile, or its table does not list it in pages.
+    /// Empty if the key is no collection, has changed its type meanwhile, or its table does not list it in
+    /// pages.
     private static Optional<Held> inPages(Target target, String key, long nowMillis) throws IOException {
         Paging collection = Paging.of(target::ask, key);
         if (!collection.hasPages() || !(target.ask("PEXPIRETIME", key) instanceof Long millis)) return Optional.empty();

@@ -205,8 +205,8 @@ final class Ledger implements AutoCloseable {
         return get(table.find(rowOf(database, key), false), EXPECTED) == UNKNOWN;
     }
 
-    /// True if a key is as an import has left it, apart from expiry. A key that no import has written is untouched
-    /// if it is absent. An unknown state counts as untouched only for a job that overwrites.
+    /// True if a key is as an import has left it, apart from expiry. A key that no import has written is
+    /// untouched if it is absent. An unknown state counts as untouched only for a job that overwrites.
     boolean isUntouched(int database, String key, Content here) throws IOException {
         MemorySegment row = table.find(rowOf(database, key), false);
         long state = state(here);

@@ -92,7 +92,8 @@ record Libraries(Target target, Ledger ledger) {
     private void restore(String name, @Nullable String code) throws IOException {
         if (code == null) target.ask("FUNCTION", "DELETE", name);
         else if (target.ask("FUNCTION", "LOAD", "REPLACE", code) instanceof RespClient.Refused(String why))
-            throw new MigrationException("a client has just changed library " + name + ", and must load it again: " + why);
+            throw new MigrationException(
+                    "a client has just changed library " + name + ", and must load it again: " + why);
     }
 
     /// The untouched libraries that came from this source, and that it has dropped.

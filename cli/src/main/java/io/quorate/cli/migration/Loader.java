@@ -161,7 +161,10 @@ final class Loader implements Source.Reader {
                 .toList();
         // Transactions would wait for each other, because all write receipts.
         pending = targets.of(number)
-                .begin(writes, ledger.isOverwriting(), (lane, some) -> new Replacement(lane, number, ledger).apply(some));
+                .begin(
+                        writes,
+                        ledger.isOverwriting(),
+                        (lane, some) -> new Replacement(lane, number, ledger).apply(some));
         waiting.clear();
         waitingBytes = 0;
     }
@@ -241,8 +244,8 @@ final class Loader implements Source.Reader {
         if (firstKept == null) firstKept = Dropped.name(number, key);
     }
 
-    /// True if [#build] may write a value that the target has refused. Tables without leaders have no `RESTORE`,
-    /// and a string may be too long for a transaction or a script.
+    /// True if [#build] may write a value that the target has refused. Tables without leaders have no
+    /// `RESTORE`, and a string may be too long for a transaction or a script.
     private boolean mayBeBuilt(String refusal, byte[] payload) {
         Form.Kind kind = Dump.of(payload).form().kind();
         return (kind != Form.Kind.STRING || !ledger.isOverwriting())
@@ -275,8 +278,8 @@ final class Loader implements Source.Reader {
         return deadlineMillis < 0 ? new String[] {"SET", key, text} : new String[] {"SET", key, text, "PXAT", millis};
     }
 
-    /// Writes a value by the commands of its type. It is built under another name, and takes the place of the key
-    /// in one step. So no client sees or writes a part of it, and a value that is refused costs no key.
+    /// Writes a value by the commands of its type. It is built under another name, and takes the place of the
+    /// key in one step. So no client sees or writes a part of it, and a value that is refused costs no key.
     private void build(String key, Content content, Content.Pieces pieces) throws IOException {
         Target target = targets.of(database);
         Held here = Held.large(target, key, System.currentTimeMillis());

@@ -25,7 +25,8 @@ record PieceCommands(String key, HeldDeadlines held) {
         Dump dump = Dump.of(payload);
         List<String[]> all = switch (dump.form().kind()) {
             case STRING ->
-                List.<String[]>of(new String[] {"SET", key, Digest.text(dump.elements().next())});
+                List.<String[]>of(
+                        new String[] {"SET", key, Digest.text(dump.elements().next())});
             case STREAM -> ofStream(dump, payload);
             case LIST, SET, HASH, SORTED_SET -> ofElements(dump);
         };

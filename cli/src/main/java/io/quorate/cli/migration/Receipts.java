@@ -11,9 +11,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /// Records at the target how a transaction of an import has left its keys.
 ///
-/// If the import is killed, or a reply is lost, the [Ledger] does not learn whether the transaction was applied.
-/// An absent key could then be unwritten, or deleted by a client. So each transaction also writes a *receipt*,
-/// from which [#settle] completes the ledger. The receipts are the fields of one hash, with a line for each key:
+/// If the import is killed, or a reply is lost, the [Ledger] does not learn whether the transaction was
+/// applied. An absent key could then be unwritten, or deleted by a client. So each transaction also writes a
+/// *receipt*, from which [#settle] completes the ledger. The receipts are the fields of one hash, with a line
+/// for each key:
 ///
 /// ```
 /// row value lasting deadline field-deadline          a Content that was known before the transaction

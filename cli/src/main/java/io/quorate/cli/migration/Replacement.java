@@ -185,7 +185,8 @@ record Replacement(Target target, int database, Ledger ledger) {
         List<@Nullable Object> replies = apply(writes);
         List<String> deleted = new ArrayList<>();
         for (int i = 0; i < writes.size(); i++)
-            (replies.get(i) instanceof Long ? deleted : rest).add(writes.get(i).former.key());
+            (replies.get(i) instanceof Long ? deleted : rest)
+                    .add(writes.get(i).former.key());
         for (String key : rest) {
             Object reply = applyWatched(key, Content.ABSENT, "DEL", key);
             if (reply != null && !(reply instanceof RespClient.Refused)) deleted.add(key);

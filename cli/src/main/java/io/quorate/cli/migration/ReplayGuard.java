@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// Keeps a [Replay] from writing keys that clients have changed at the target, and the [Ledger] up to date.
 ///
 /// The keys of a batch are watched, read and checked before its transaction, and read again at the end of it. A
-/// key that is too large for that is left in an unknown state, in which only a job that overwrites may write it.
+/// key that is too large for that is left in an unknown state, in which only a job that overwrites may write
+/// it.
 final class ReplayGuard {
     /// Largest key that a transaction reads back. Reading it twice takes a second or two.
     private static final long VALUE_BYTES_MAX = 32 << 20;
@@ -56,7 +57,8 @@ final class ReplayGuard {
 
     /// Begins a batch.
     ///
-    /// @param position that of the log after it. All attempts use the same receipts, because one may be applied late
+    /// @param position that of the log after it. All attempts use the same receipts, because one may be applied
+    ///     late
     /// @return the requests that watch its keys; they select other databases
     List<String[]> begin(List<Step> steps, String position) throws IOException {
         SortedMap<Integer, Set<String>> keys = new TreeMap<>();
@@ -81,7 +83,8 @@ final class ReplayGuard {
     }
 
     private Part bySize(int database, List<String> keys, String position) throws IOException {
-        var part = new Part(database, ledger.receipts().nameOf(position + " " + database), new ArrayList<>(), new ArrayList<>());
+        var part = new Part(
+                database, ledger.receipts().nameOf(position + " " + database), new ArrayList<>(), new ArrayList<>());
         List<@Nullable Object> sizes = Held.sizes(targets.of(database), keys);
         for (int i = 0; i < keys.size(); i++) {
             long bytes = sizes.get(i) instanceof Long known ? known : 0;

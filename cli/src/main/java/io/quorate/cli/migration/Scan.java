@@ -67,8 +67,8 @@ final class Scan implements Source, Closeable {
         return names;
     }
 
-    /// The identities of the source's processes and replication histories. If they change, the source may have gone
-    /// back to older data.
+    /// The identities of the source's processes and replication histories. If they change, the source may have
+    /// gone back to older data.
     String processes() throws IOException {
         SortedSet<String> all = new TreeSet<>();
         for (Master master : masters) {

@@ -46,7 +46,8 @@ final class Target implements AutoCloseable {
 
     /// A target that connects with its first request.
     ///
-    /// @param waitsOn takes the reason of each failed attempt, and tells whether to wait for longer than a minute
+    /// @param waitsOn takes the reason of each failed attempt, and tells whether to wait for longer than a
+    ///     minute
     Target(Server server, int database, Predicate<String> waitsOn) {
         this.server = server;
         this.database = database;

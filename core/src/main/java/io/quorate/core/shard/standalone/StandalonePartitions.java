@@ -68,7 +68,8 @@ final class StandalonePartitions implements Partitions, TargetResolver {
         if (!isOfKeys && command.keys().isEmpty()) {
             return Watermarks.isWhole(command) ? tables.targetOfTime() : tables.targetOfNoKey();
         }
-        if (tables.hasUnserved()) MultiState.partsOf(request).forEach(part -> requireServed(part.command(), part.arguments()));
+        if (tables.hasUnserved())
+            MultiState.partsOf(request).forEach(part -> requireServed(part.command(), part.arguments()));
         if (tables.isDefaultAlone()) return tables.target();
         List<byte[]> keys = request.options().withKeys(MultiState.keysOf(request));
         return keys.isEmpty() ? tables.targetOfAll() : tables.targetOf(keys);
