@@ -160,6 +160,76 @@ class GuessedNumbersTest {
     }
 
     @Test
+    void aDateInDigitsAloneNeedsItsOrder() throws IOException {
+        for (String input : List.of(
+                table("digits", "14122026", "25112026"),
+                file("in.csv", "k,v\n0,03122026\n1,14122026\n2,\n3,25112026\n"),
+                file("numbers.json", "{\"v\":14122026}\n{\"v\":3122026}\n{\"v\":25112026}"),
+                file("strings.json", "{\"v\":\"14122026\"}\n{\"v\":\"25112026\"}"))) {
+            String max = "SELECT max(v) FROM " + input;
+            assertThat(run("sql", max).refusal()).contains("may be dates", "date-order");
+            assertThat(run("sql", max, "--date-order", "dmy").lines()).endsWith("2026-12-14");
+        }
+        assertThat(run("sql", "SELECT v FROM digits ORDER BY k").lines()).endsWith("14122026", "25112026");
+        assertThat(run("sql", "SELECT max(v) FROM digits", "--option", "number-columns=v").lines())
+                .endsWith("25112026");
+    }
+
+    @Test
+    void datesThatStayTextAreComparedOnlyWithTheirOwnForm() throws IOException {
+        String times = table("times", "2026-12-03T09:00:00Z", "2026-12-03T11:00:00Z");
+        String days = file("days.json", "{\"v\":\"2026-12-03\"}");
+        String blanks = file("blanks.json", "{\"v\":\"2026-12-03 09:00:00\"}");
+        for (String rest : List.of(
+                times + " WHERE v >= '2026-12-03 10:00:00'",
+                times + " JOIN " + blanks + " USING (v)",
+                days + " WHERE v IN ('3 Dec 2026')",
+                days + " WHERE v BETWEEN '2026-01-01' AND '14.12.2026'")) {
+            assertThat(run("sql", "SELECT count(*) FROM " + rest).refusal()).contains("written in different ways");
+        }
+        for (String rest : List.of(
+                times + " WHERE v >= '2026-12-03' AND v < '2026-12-03T10:00:00Z'",
+                times + " WHERE v >= TIMESTAMP '2026-12-03 10:00:00'",
+                days + " JOIN " + file("in.csv", "k,v\n0,3 Dec 2026\n") + " USING (v)")) {
+            assertThat(run("sql", "SELECT count(*) FROM " + rest).lines()).endsWith("1");
+        }
+    }
+
+    @Test
+    void datesInAnArrayAreNotOrderedAsText() throws IOException {
+        String row = "{\"a\":[\"14.12.2026\",\"25.11.2026\"]}";
+        client.write("SET", "arrays:1", row).orThrow();
+        String json = file("in.json", row);
+        for (String input : List.of("'arrays:*'", json)) {
+            assertThat(run("sql", "SELECT a FROM " + input).lines()).endsWith("[\"14.12.2026\",\"25.11.2026\"]");
+            assertThat(run("sql", "SELECT max(d) FROM (SELECT explode(a) d FROM " + input + ")").refusal())
+                    .contains("column 'a' is text");
+        }
+        assertThat(run("sql", "SELECT a[0] FROM " + json, "--text", "a").lines()).endsWith("14.12.2026");
+    }
+
+    @Test
+    void stringsOfParquetAreOrderedOnlyAsText() throws IOException {
+        String parquet = folder + "/p.parquet";
+        String rows = "SELECT v AS `v.w`, struct(d) o FROM " + file("in.csv", "v,d\n$9,14.12.2026\n$12,25.11.2026\n");
+        run("sql", rows, "--text", "d", "--output", parquet).lines();
+        String from = " FROM '" + parquet + "'";
+
+        assertThat(run("sql", "SELECT max(o.d)" + from).refusal()).contains("--text o.d");
+        assertThat(run("sql", "SELECT max(`v.w`)" + from).refusal()).contains("--text v.w");
+        Batch named = run("sql", "SELECT max(`v.w`), max(to_date(o.d, 'dd.MM.yyyy'))" + from, "--text", "v.w,o.d");
+        assertThat(named.lines()).endsWith("$9 2026-12-14");
+        assertThat(named.err()).contains("read 2 rows");
+    }
+
+    @Test
+    void theJobThatJoinsRefusesADoubtfulKey() throws IOException {
+        String input = file("in.csv", "k,v\n0,250\n1,250.0\n").replace("'", "");
+
+        assertThat(run("join", input, input, "--on", "v").refusal()).contains("--number v");
+    }
+
+    @Test
     void anAmountKeepsItsFormInJson() throws IOException {
         String table = table("prices", "9.5", "100.25", "-7");
         client.write("HSET", "prices:3", "k", 3).orThrow();

@@ -31,6 +31,19 @@ class SqlOverFilesTest {
         assertThat(run.err()).contains("separator ';', decimal comma, header in line 3", "1 row; read 3 rows");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "EXISTS (SELECT * FROM '%s' b WHERE b.n = id)",
+                "id IN (SELECT * FROM '%s') AND '(select x ' <> 'y'",
+                "EXISTS (SELECT * FROM '%1$s' a, '%1$s' b WHERE b.n = id) AND id = (SELECT * FROM '%1$s')"
+            })
+    void aSubqueryReadsAFile(String condition) throws IOException {
+        String query = "SELECT id FROM range(5) WHERE " + condition.formatted(write("f.csv", "n\n3\n"));
+
+        assertThat(Batch.run("sql", query).lines()).containsExactly("id", "3");
+    }
+
     @Test
     void numbersOfJsonKeepTheirDigits() throws IOException {
         String file = write("n.json", "{\"n\": 12345678901234567.89}\n{\"n\": 1E+3}\n{\"n\": 7}\n{\"n\": NaN}");

@@ -58,10 +58,14 @@ final class Lineage {
         return column -> {
             Optional<String> rewrite = writesBack ? Form.rewrite(column) : Optional.empty();
             if (rewrite.isPresent()) throw new IllegalArgumentException(rewrite.get());
-            // Rows that leave the plan, as for a cache, may be put to any use later.
-            Doubt.in(column).forEach(doubt -> doubt.check(plan == null ? Use.MATCH : Use.COPY));
-            if (plan != null && Doubt.in(column).findAny().isPresent()) Uses.check(plan);
+            Doubt.in(column).forEach(doubt -> doubt.check(Use.COPY));
+            if (plan != null && Uses.isLimited(column)) Uses.check(plan);
         };
+    }
+
+    @Nullable
+    LogicalPlan query() {
+        return query;
     }
 
     /// Whether rows of a table reach the output, other than through an aggregate or a subquery.
@@ -114,7 +118,7 @@ final class Lineage {
                 : Stream.empty();
     }
 
-    private static Stream<LogicalPlan> parts(LogicalPlan plan) {
+    static Stream<LogicalPlan> parts(LogicalPlan plan) {
         Stream<LogicalPlan> below = Stream.concat(
                 CollectionConverters.asJava(plan.children()).stream(),
                 CollectionConverters.asJava(plan.subqueries()).stream());

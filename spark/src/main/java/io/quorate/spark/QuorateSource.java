@@ -4,8 +4,11 @@ import io.quorate.spark.feed.FeedTable;
 import io.quorate.spark.read.Sample;
 import io.quorate.spark.store.Options;
 import io.quorate.spark.value.Doubt;
+import io.quorate.spark.value.Uses;
+import java.util.Arrays;
 import java.util.Map;
 import org.apache.spark.sql.SQLContext;
+import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.connector.catalog.Table;
 import org.apache.spark.sql.connector.catalog.TableProvider;
 import org.apache.spark.sql.connector.expressions.Transform;
@@ -75,6 +78,7 @@ public final class QuorateSource implements TableProvider, StreamSourceProvider,
         sample = Sample.take(Options.ofRead(options));
         StructType schema = sample.schema();
         for (StructField column : schema.fields()) warnOfGuess(column);
+        if (Arrays.stream(schema.fields()).anyMatch(Uses::isLimited)) UseCheck.addTo(SparkSession.active());
         return schema;
     }
 

@@ -123,7 +123,26 @@ class InferenceTest {
         for (Dataset<Row> query : List.of(unnamed.selectExpr("max(total)"), unnamed.dropDuplicates("total"))) {
             assertThatThrownBy(query::collect).hasMessageContaining("number-columns=total");
         }
-        assertThatThrownBy(unnamed.select("total")::cache).hasMessageContaining("number-columns=total");
+    }
+
+    @Test
+    void aDoubtOutlastsACacheACheckpointAndAnRdd() {
+        rig.create("held");
+        rig.run("HSET", "held:1", "total", "250", "price", "$9.50", "day", "2026-12-03");
+        rig.run("HSET", "held:2", "total", "250.0", "price", "$12.00", "day", "2026-11-25");
+        Dataset<Row> rows = rig.reader("held").load();
+
+        assertThatThrownBy(rows.where("price > '$5'").select("_key")::cache).hasMessageContaining("text-columns=price");
+        assertThatThrownBy(rows.selectExpr("max(price)")::cache).hasMessageContaining("text-columns=price");
+        assertThatThrownBy(rows.where("day > '1.12.2026'").select("_key")::cache)
+                .hasMessageContaining("written in different ways");
+        Dataset<Row> ofRdd = rows.sparkSession().createDataFrame(rows.rdd(), rows.schema());
+        for (Dataset<Row> held : List.of(rows.localCheckpoint(), ofRdd, rows.cache())) {
+            assertThat(held.select("total").collectAsList().toString()).contains("[250]", "[250.0]");
+            assertThatThrownBy(held.select("total").distinct()::count).hasMessageContaining("number-columns=total");
+            assertThatThrownBy(held.selectExpr("max(price)")::collect).hasMessageContaining("text-columns=price");
+        }
+        rows.unpersist();
     }
 
     @ParameterizedTest

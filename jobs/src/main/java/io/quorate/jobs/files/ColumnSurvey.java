@@ -207,7 +207,7 @@ final class ColumnSurvey {
 
     /// A remark, if the column's type may surprise the user.
     Optional<String> remark(ColumnType type) {
-        if (type.kind() != Kind.TEXT) {
+        if (type.kind() != Kind.TEXT || texts.hasOnlyDigitDates()) {
             return Optional.ofNullable(type.kind() == Kind.EMPTY ? null : missing)
                     .map(mark -> "has NULL for " + InputFile.quote(mark.value()) + ", first in line " + mark.line());
         }

@@ -102,8 +102,8 @@ record ColumnType(Kind kind, int digits, int scale, boolean fitsDouble, Metadata
         if (Texts.isMissing(text)) return null;
         if (kind == Kind.BOOLEAN) return Boolean.valueOf(text);
         if (!isTime()) return convert(require(mark.parse(text)));
-        Day day = require(Day.parse(text));
-        LocalDate date = require(day.date(Form.of(marks, null).orders()));
+        Day day = require(Day.parseKnown(text));
+        LocalDate date = require(day.date(Form.orders(marks)));
         return kind == Kind.DATE ? date : day.on(date);
     }
 

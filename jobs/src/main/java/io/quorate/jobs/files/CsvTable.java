@@ -133,13 +133,14 @@ final class CsvTable {
             texts.add(csv.texts().get(column));
             isQuoted |= csv.quoted().get(column);
         }
-        if (type.isNumber()) return type.as(numerals.column(name, type.inSpark(), choices, Doubt.Use.MATCH));
+        if (type.isNumber())
+            return type.as(texts.orDates(numerals.column(name, type.inSpark(), choices, Doubt.Use.MATCH), choices));
         if (type.kind() == Kind.EMPTY) return type;
         if (choices.isNumber(name))
             throw new Refusal("--number " + name + ": the column has values that are no numbers");
         if (type.kind() == Kind.BOOLEAN) return type;
         // Some programs quote every cell, and their file of one column then looks like a marked export.
         boolean isText = isQuoted && !(surveyed.get(0).types().size() == 1 && texts.hasOnlyOtherDates());
-        return type.as(isText ? texts.text(name, choices, true) : texts.column(name, choices, false));
+        return type.as(isText ? texts.orDates(texts.text(name, choices, true), choices) : texts.column(name, choices, false));
     }
 }

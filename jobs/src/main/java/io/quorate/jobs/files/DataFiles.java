@@ -54,6 +54,8 @@ public final class DataFiles {
     /// The columns of the CSV and JSON files, and the paths of their members.
     private final Set<String> columns = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
+    private final Set<String> parquetColumns = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
     private boolean hasReadCsv;
     private boolean hasReadText;
 
@@ -72,7 +74,7 @@ public final class DataFiles {
         Path path = Locations.of(name);
         Path base = system(path).exists(path) ? path : Locations.base(path);
         FolderColumns folders = FolderColumns.of(base, files, options);
-        if (format == Format.PARQUET) return InputForms.unmarked(parquet(name, base, files, folders));
+        if (format == Format.PARQUET) return parquet(name, base, files, folders);
         for (InputFile file : files) {
             if (format(file) != format)
                 throw file.refusal("is no " + format + ", as " + files.get(0).name() + " is");
@@ -82,7 +84,7 @@ public final class DataFiles {
         Dataset<Row> table = format == Format.JSON
                 ? JsonTable.read(run, name, texts(files), folders, options.choices())
                 : CsvTable.read(run, files, folders, options);
-        addColumns("", table.schema());
+        addColumns("", table.schema(), columns);
         return table;
     }
 
@@ -107,7 +109,11 @@ public final class DataFiles {
         if (options.dateOrder != null && columns.isEmpty() && !hasTables) {
             throw new Refusal("--date-order needs a table, or a CSV or JSON file as input");
         }
-        refuseUnknown("text", options.textColumns);
+        refuseUnknown(
+                "text",
+                options.textColumns.stream()
+                        .filter(name -> !parquetColumns.contains(name))
+                        .toList());
         refuseUnknown("number", options.numberColumns);
     }
 
@@ -119,12 +125,12 @@ public final class DataFiles {
         }
     }
 
-    private void addColumns(String prefix, DataType type) {
-        if (type instanceof ArrayType array) addColumns(prefix, array.elementType());
+    private static void addColumns(String prefix, DataType type, Set<String> columns) {
+        if (type instanceof ArrayType array) addColumns(prefix, array.elementType(), columns);
         if (!(type instanceof StructType struct)) return;
         for (StructField field : struct.fields()) {
             columns.add(prefix + field.name());
-            addColumns(prefix + field.name() + ".", field.dataType());
+            addColumns(prefix + field.name() + ".", field.dataType(), columns);
         }
     }
 
@@ -146,9 +152,12 @@ public final class DataFiles {
         if (isPattern && isPartitioned) reader = reader.option("basePath", base.toString());
         String pattern = isPattern ? path.toString() : Locations.escaped(path);
         Dataset<Row> rows = reader.parquet(pattern);
-        if (!isPartitioned && !folders.types().isEmpty()) return parquetByFolder(files, rows.schema(), folders);
-        StructType corrected = folders.corrected(rows.schema());
+        StructType corrected = isPartitioned ? folders.corrected(rows.schema()) : rows.schema();
         if (!corrected.equals(rows.schema())) rows = reader.schema(corrected).parquet(pattern);
+        StructType schema = ParquetTexts.schema(rows, options.choices(), run);
+        addColumns("", schema, parquetColumns);
+        if (!isPartitioned && !folders.types().isEmpty()) return parquetByFolder(files, schema, folders);
+        if (!schema.equals(rows.schema())) rows = reader.schema(schema).parquet(pattern);
         if (rows.inputFiles().length < files.size()) {
             throw new Refusal(name + ": Spark would leave out some of its files: name each folder by itself");
         }

@@ -55,7 +55,7 @@ public final class FileOptions implements Serializable {
             names = "--text",
             paramLabel = "COLUMN",
             split = ",",
-            description = "Columns of CSV or JSON input that stay text although they look like numbers or dates.")
+            description = "Columns of input files that stay text although they look like numbers or dates.")
     List<String> textColumns = new ArrayList<>();
 
     @Option(

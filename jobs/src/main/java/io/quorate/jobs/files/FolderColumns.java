@@ -1,6 +1,7 @@
 package io.quorate.jobs.files;
 
 import io.quorate.jobs.files.ColumnType.Kind;
+import io.quorate.spark.value.Choices;
 import io.quorate.spark.value.Texts;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -41,8 +42,13 @@ record FolderColumns(int baseDepth, Map<String, ColumnType> types) implements Se
                 values.computeIfAbsent(name, first -> new Texts()).add(value, false);
             });
         }
+        Choices choices = options.choices();
         values.forEach((name, texts) -> types.computeIfPresent(
-                name, (same, type) -> type.isNumber() ? type : type.as(texts.column(name, options.choices(), false))));
+                name,
+                (same, type) -> type.as(
+                        type.isNumber()
+                                ? texts.orDates(DataTypes.createStructField(name, type.inSpark(), true), choices)
+                                : texts.column(name, choices, false))));
         return new FolderColumns(base.depth(), types);
     }
 

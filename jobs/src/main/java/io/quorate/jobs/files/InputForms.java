@@ -5,8 +5,6 @@ import static org.apache.spark.sql.functions.udf;
 
 import io.quorate.spark.value.Form;
 import java.math.BigDecimal;
-import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.spark.sql.Column;
@@ -15,7 +13,6 @@ import org.apache.spark.sql.Row;
 import org.apache.spark.sql.api.java.UDF1;
 import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.DecimalType;
-import org.apache.spark.sql.types.Metadata;
 import org.apache.spark.sql.types.StructField;
 
 /// Gives the numbers of a result the [Form] that they had in the input: beside 10.25, a decimal of Spark prints
@@ -25,21 +22,20 @@ final class InputForms {
 
     /// The rows for an output of text. Each decimal that Spark would print in another form becomes a string.
     static Dataset<Row> asText(Dataset<Row> rows) {
-        return mapped(
-                rows,
-                field -> field.dataType() instanceof DecimalType type
-                        && places(field) >= 0
-                        && places(field) < type.scale(),
-                InputForms::text);
+        StructField[] fields = rows.schema().fields();
+        if (Stream.of(fields).noneMatch(InputForms::hasOtherForm)) return rows;
+        // The names of a result may repeat, or contain dots.
+        String[] names =
+                IntStream.range(0, fields.length).mapToObj(i -> "c" + i).toArray(String[]::new);
+        return rows.toDF(names)
+                .select(IntStream.range(0, fields.length)
+                        .mapToObj(i -> hasOtherForm(fields[i]) ? text(fields[i], col(names[i])) : col(names[i]))
+                        .toArray(Column[]::new))
+                .toDF(rows.columns());
     }
 
-    /// The rows of Parquet files without the marks that Spark has stored there. The marks of one file do not hold for
-    /// the others.
-    static Dataset<Row> unmarked(Dataset<Row> rows) {
-        return mapped(
-                rows,
-                field -> field.metadata().json().contains("\"quorate."),
-                (field, column) -> column.as(field.name(), Metadata.empty()));
+    private static boolean hasOtherForm(StructField field) {
+        return field.dataType() instanceof DecimalType type && places(field) >= 0 && places(field) < type.scale();
     }
 
     private static int places(StructField field) {
@@ -50,21 +46,5 @@ final class InputForms {
         int places = places(field);
         UDF1<BigDecimal, String> form = number -> number == null ? null : Form.text(number, places);
         return udf(form, DataTypes.StringType).apply(decimals);
-    }
-
-    /// The rows with a change to each marked column.
-    private static Dataset<Row> mapped(
-            Dataset<Row> rows, Predicate<StructField> isMarked, BiFunction<StructField, Column, Column> change) {
-        StructField[] fields = rows.schema().fields();
-        if (Stream.of(fields).noneMatch(isMarked)) return rows;
-        // The names of a result may repeat, or contain dots.
-        String[] names =
-                IntStream.range(0, fields.length).mapToObj(i -> "c" + i).toArray(String[]::new);
-        return rows.toDF(names)
-                .select(IntStream.range(0, fields.length)
-                        .mapToObj(
-                                i -> isMarked.test(fields[i]) ? change.apply(fields[i], col(names[i])) : col(names[i]))
-                        .toArray(Column[]::new))
-                .toDF(rows.columns());
     }
 }

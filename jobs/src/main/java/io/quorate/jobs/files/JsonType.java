@@ -129,7 +129,9 @@ final class JsonType implements Serializable {
     /// Applies the rules for numbers and dates to a member.
     private void settle(String path, Choices choices) {
         boolean isNested = fields != null || element != null;
-        if (choices.isText(path)) {
+        if (element != null && kindCount() == 1 && element.isText() && !choices.isNumber(path)) {
+            scalar = new ColumnType(Kind.EMPTY, 0, 0, true, element.texts.marksOfArray(path, choices));
+        } else if (choices.isText(path)) {
             scalar = TEXT;
         } else if (element != null && hasOnlyNumbers()) {
             element.settle(path, choices);
@@ -140,11 +142,11 @@ final class JsonType implements Serializable {
             scalar = unquoted;
         } else if (!isNested && scalar.kind() == Kind.TEXT) {
             scalar = scalar.as(
-                    unquoted.isNumber() ? texts.text(path, choices, true) : texts.column(path, choices, true));
+                    unquoted.isNumber() ? texts.orDates(texts.text(path, choices, true), choices) : texts.column(path, choices, true));
         } else if (hasOnlyNumbers()) {
             // Programs write doubles with an exponent where they are very large or small.
             if (numerals.hasOnlyDoublesWithExponent()) scalar = scalar.widen(ColumnType.of(Kind.FLOATING));
-            scalar = scalar.as(numerals.column(path, scalar.inSpark(), choices, Doubt.Use.COPY));
+            scalar = scalar.as(texts.orDates(numerals.column(path, scalar.inSpark(), choices, Doubt.Use.COPY), choices));
         }
     }
 
@@ -173,6 +175,7 @@ final class JsonType implements Serializable {
         if (scalar.isNumber() && value instanceof Numeral number) {
             return isLongDecimal() ? number.value() : scalar.convert(number.value());
         }
+        if (scalar.isTime() && value instanceof Numeral digits) return scalar.convert(digits.text(), DecimalMark.POINT);
         if (value instanceof String text && (scalar.isNumber() || scalar.isTime() || scalar.kind() == Kind.EMPTY))
             return scalar.convert(text, DecimalMark.POINT);
         if (scalar.kind() == Kind.BOOLEAN && value instanceof Boolean) return value;

@@ -85,7 +85,7 @@ public final class OutputFile {
             if (!isCsv) throw new Refusal(cause + ": rename one with AS");
             run.note(cause + ", so batch sql cannot read the file: rename one with AS");
         }
-        // The types of Parquet are final: no later query would doubt a column of text.
+        // The types of Parquet are final: other programs would not doubt a column.
         if (isParquet)
             Arrays.stream(rows.schema().fields()).flatMap(Doubt::in).forEach(doubt -> doubt.check(Doubt.Use.MATCH));
         Figures before = run.figures();

@@ -4,6 +4,7 @@ import io.quorate.jobs.run.Refusal;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,6 +21,9 @@ import scala.jdk.javaapi.CollectionConverters;
 /// A query of Spark SQL whose table names are those of [Sources].
 final class Query {
     private static final Pattern QUOTED_NAME = Pattern.compile("'([^']+)'");
+    /// The parenthesis in front of a subquery, as group 1. The other matches skip quotes and comments.
+    private static final Pattern SUBQUERY = Pattern.compile("(?is)'(?:[^'\\\\]++|\\\\.)*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"|`[^`]*`"
+            + "|--[^\n]*|/\\*.*?\\*/|(\\()(?=\\s*(?:SELECT|WITH|FROM|TABLE)\\b)");
     /// Commands that change nothing. Other commands would create files in the working folder.
     private static final Pattern INQUIRY = Pattern.compile("(?i)\\s*(EXPLAIN|DESCRIBE|DESC)\\b");
 
@@ -68,11 +72,36 @@ final class Query {
                 spark.sessionState().sqlParser().parsePlan(sql);
                 return sql;
             } catch (ParseException failure) {
-                Matcher name = QUOTED_NAME.matcher(sql).region(offset(failure, sql), sql.length());
-                if (!name.lookingAt()) throw refusal(failure);
-                sql = sql.substring(0, name.start()) + inBackticks(name.group(1)) + sql.substring(name.end());
+                String failed = sql;
+                sql = withNameAt(failure, failed)
+                        .or(() -> withNameInSubquery(failed, spark))
+                        .orElseThrow(() -> refusal(failure));
             }
         }
+    }
+
+    /// The text with one more name in backticks; empty if the syntax error is not at a name in quotes.
+    private static Optional<String> withNameAt(ParseException failure, String sql) {
+        Matcher name = QUOTED_NAME.matcher(sql).region(offset(failure, sql), sql.length());
+        if (!name.lookingAt()) return Optional.empty();
+        return Optional.of(sql.substring(0, name.start()) + inBackticks(name.group(1)) + sql.substring(name.end()));
+    }
+
+    /// As above, for a name in a subquery. Spark may take `(SELECT * FROM 'a.csv')` for a product, and then reports
+    /// another place. So the text is parsed again from the beginning of each subquery.
+    private static Optional<String> withNameInSubquery(String sql, SparkSession spark) {
+        Matcher subquery = SUBQUERY.matcher(sql);
+        while (subquery.find()) {
+            if (subquery.group(1) == null) continue;
+            String rest = sql.substring(subquery.end());
+            try {
+                spark.sessionState().sqlParser().parsePlan(rest);
+            } catch (ParseException failure) {
+                Optional<String> mended = withNameAt(failure, rest);
+                if (mended.isPresent()) return Optional.of(sql.substring(0, subquery.end()) + mended.get());
+            }
+        }
+        return Optional.empty();
     }
 
     /// The place of a syntax error in the text.

@@ -6,6 +6,7 @@ import io.quorate.jobs.files.DataFiles;
 import io.quorate.jobs.run.Refusal;
 import io.quorate.jobs.run.Run;
 import io.quorate.spark.value.Day;
+import java.io.File;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,7 +19,7 @@ import org.apache.spark.sql.Row;
 import org.apache.spark.sql.types.StructType;
 
 /// The inputs of a run, by name: `orders` is a table, or else a key; `cart:*` is a pattern of keys; and a name with a
-/// dot or a slash is a file or a folder.
+/// dot or a slash is a file or a folder, unless a colon comes first and there is no such file.
 public final class Sources {
     private final Run run;
     private final SourceOptions options;
@@ -46,7 +47,7 @@ public final class Sources {
                     && !tables.contains(name)
                     && client.read("EXISTS", name).number() > 0) singleKeys.add(name);
             if (!isPattern && !tables.contains(name) && !singleKeys.contains(name)) {
-                throw new Refusal("there is no table '" + name + "', only " + String.join(", ", tables)
+                throw new Refusal("there is no table '" + name + "' and no such key; the tables are " + String.join(", ", tables)
                         + " (keys outside a table are '" + name + ":*', a file is './" + name + "')");
             }
         }
@@ -83,7 +84,9 @@ public final class Sources {
     }
 
     private static boolean isFile(String name) {
-        return !isPattern(name) && (name.contains(".") || name.contains("/"));
+        if (isPattern(name) || !name.contains(".") && !name.contains("/")) return false;
+        // A key may have a dot behind its colon, as in scores:v1.2.
+        return !name.matches("[^./]*:(?!/).*") || new File(name).exists();
     }
 
     private static boolean isPattern(String name) {

@@ -35,6 +35,11 @@ final class Meter extends SparkListener {
                 System.nanoTime() - beganNanos);
     }
 
+    synchronized void forgetReads() {
+        readRows = 0;
+        readBytes = 0;
+    }
+
     @Override
     public synchronized void onStageSubmitted(SparkListenerStageSubmitted submitted) {
         var stage = submitted.stageInfo();

@@ -116,6 +116,12 @@ public final class Run implements AutoCloseable {
         return meter.figures();
     }
 
+    /// Leaves the input that was read so far out of the figures, because it was only a sample.
+    public void forgetReads() {
+        awaitEvents();
+        meter.forgetReads();
+    }
+
     private void clearBar() {
         if (!isTerminal) return;
         awaitEvents();

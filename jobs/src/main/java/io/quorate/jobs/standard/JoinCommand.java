@@ -14,6 +14,7 @@ import io.quorate.jobs.run.Refusal;
 import io.quorate.jobs.run.Run;
 import io.quorate.jobs.run.SparkOptions;
 import io.quorate.jobs.run.TextTable;
+import io.quorate.spark.value.Uses;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +71,7 @@ public final class JoinCommand implements Callable<Integer> {
             Dataset<Row> small = isGenerated ? Shop.customers(run.spark()) : sources.open(names.get(1));
             sources.refuseUnusedOptions();
             String key = column == null ? "customer" : column;
+            Uses.check(large.join(small, key).queryExecution().analyzed());
             var shuffled = run.measure(() -> digest(large.join(small.hint("merge"), key)));
             var broadcast = run.measure(() -> digest(large.join(small.hint("broadcast"), key)));
             if (!shuffled.result().equals(broadcast.result())) throw new Refusal("the input changed while the job ran");

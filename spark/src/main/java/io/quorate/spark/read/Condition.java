@@ -1,5 +1,7 @@
 package io.quorate.spark.read;
 
+import io.quorate.spark.value.DateText;
+import io.quorate.spark.value.Doubt;
 import java.io.Serializable;
 import java.util.Arrays;
 import java.util.List;
@@ -20,6 +22,7 @@ import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.Decimal;
 import org.apache.spark.sql.types.DecimalType;
+import org.apache.spark.sql.types.Metadata;
 import org.apache.spark.sql.types.StructType;
 import org.apache.spark.unsafe.types.UTF8String;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +78,16 @@ record Condition(String column, Test test, List<Object> values) implements Seria
         if (filter instanceof GreaterThanOrEqual atLeast) return of(column, Test.AT_LEAST, atLeast.value());
         if (filter instanceof StringStartsWith start) return of(column, Test.STARTS_WITH, start.value());
         return Optional.empty();
+    }
+
+    /// Refuses a filter whose result depends on a [Doubt], or on the form of a date. No plan shows a filter once it
+    /// is pushed down.
+    void check(Metadata marks) {
+        if (test == Test.NULL || test == Test.NOT_NULL) return;
+        boolean isMatch = test == Test.IN || test == Test.STARTS_WITH;
+        Doubt.of(marks).ifPresent(doubt -> doubt.check(isMatch ? Doubt.Use.MATCH : Doubt.Use.ORDER));
+        if (test != Test.STARTS_WITH)
+            DateText.of(marks).ifPresent(dates -> values.forEach(value -> dates.checkLiteral(value.toString())));
     }
 
     private static Optional<Condition> of(String column, Test test, Object... values) {

@@ -94,7 +94,11 @@ public final class Pushdown
     public Scan build() {
         boolean isCount = countColumns > 0;
         if (!isCount) Arrays.stream(columns.fields()).forEach(check);
-        conditions.forEach(condition -> check.accept(schema.apply(condition.column())));
+        for (Condition condition : conditions) {
+            StructField column = schema.apply(condition.column());
+            check.accept(column);
+            if (sample != null) condition.check(column.metadata());
+        }
         return new Scanning(new Query(
                 options,
                 schema,

@@ -25,12 +25,19 @@ public record Choices(List<String> texts, List<String> numbers, Day.@Nullable Or
     }
 
     String numberOrText(String column) {
-        return ": read numbers with " + (isOfFiles ? "--number " : "the option number-columns=") + column + ", or "
-                + text(column);
+        return ": " + number(column) + ", or " + text(column);
     }
 
     String orderOrText(String column) {
-        return ": name the order of day, month and year with "
-                + (isOfFiles ? "--date-order " : "the option date-order=") + "dmy, mdy or ymd, or " + text(column);
+        return ": " + order() + ", or " + text(column);
+    }
+
+    String number(String column) {
+        return "read numbers with " + (isOfFiles ? "--number " : "the option number-columns=") + column;
+    }
+
+    String order() {
+        return "name the order of day, month and year with " + (isOfFiles ? "--date-order " : "the option date-order=")
+                + "dmy, mdy or ymd";
     }
 }

@@ -6,8 +6,6 @@ import java.io.Serializable;
 import java.time.LocalDate;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructField;
@@ -15,11 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The dates of a column, and the order of day and month that they show.
 final class Dates implements Serializable {
-    private static final Pattern ISO =
-            Pattern.compile("\\d{4}-\\d\\d-\\d\\d(?:([T ])\\d\\d:[\\d:.]+( ?(?:Z|UTC|[-+][\\d:]+))?)?");
-    /// In place of a layout, for dates whose texts have another order than their times.
-    private static final String UNORDERED = "unordered";
-
     /// The dates with one separator.
     private static final class Style implements Serializable {
         /// The orders that fit all of them.
@@ -32,8 +25,10 @@ final class Dates implements Serializable {
 
     private final List<Style> styles =
             Stream.generate(Style::new).limit(Day.STYLES.length()).toList();
-    /// What all dates share if they are in one form of ISO 8601; null before the first.
+    /// The [DateText#layout] of all dates; null before the first.
     private @Nullable String layout;
+    /// The last date whose layout was looked up.
+    private String last = "";
 
     private boolean hasTime;
     /// Whether each date has the text that the connector writes for a date, and for a timestamp.
@@ -43,17 +38,17 @@ final class Dates implements Serializable {
 
     void add(Day day, String text) {
         Style style = styles.get(day.style());
-        style.orders.retainAll(day.readings().keySet());
+        if (day.readings().size() < Order.values().length)
+            style.orders.retainAll(day.readings().keySet());
         style.needsOrder |= day.needsOrder();
         if (style.open == null && day.isOpen()) style.open = text;
         hasTime |= day.time() != null;
         LocalDate date = day.readings().values().iterator().next();
         printsAsDate = printsAsDate && date.toString().equals(text);
         printsAsTimestamp = printsAsTimestamp && day.on(date).toString().equals(text);
-        if (UNORDERED.equals(layout)) return;
-        Matcher iso = ISO.matcher(text);
-        // A Z sorts behind the point of a fraction, and other ends sort before it.
-        addLayout(iso.matches() ? iso.group(1) + iso.group(2) + (text.endsWith("Z") ? text.length() : 0) : UNORDERED);
+        if (!isOrderedAsText() || Texts.haveOneShape(last, text)) return;
+        last = text;
+        addLayout(DateText.layout(text));
     }
 
     void add(Dates other) {
@@ -72,7 +67,7 @@ final class Dates implements Serializable {
 
     /// Whether all dates are in one form of ISO 8601, so that their texts have the order of their times.
     boolean isOrderedAsText() {
-        return !UNORDERED.equals(layout);
+        return !DateText.UNORDERED.equals(layout);
     }
 
     /// The column as dates or timestamps, or as text with a [Doubt] if the day of a value is not certain.
@@ -113,6 +108,6 @@ final class Dates implements Serializable {
     }
 
     private void addLayout(String its) {
-        layout = layout == null || layout.equals(its) ? its : UNORDERED;
+        layout = layout == null || layout.equals(its) ? its : DateText.UNORDERED;
     }
 }

@@ -39,8 +39,8 @@ public record Day(
         YMD
     }
 
-    /// The separators. The last also stands for dates with the name of a month.
-    static final String STYLES = "./- ";
+    /// The separators. The blank also stands for dates with the name of a month, and the zero for digits alone.
+    static final String STYLES = "./- 0";
     /// In a text with the first letter of an order for each style: no order is known.
     static final char NO_ORDER = '?';
 
@@ -48,6 +48,10 @@ public record Day(
     private static final int CHARS_MAX = 90;
     /// The first year that two digits stand for, as in POSIX.
     private static final int SHORT_YEAR_MIN = 1969;
+
+    /// The spellings of most large files, which need none of the slower patterns below.
+    private static final Pattern USUAL = Pattern.compile("(\\d{4}|\\d\\d?)([-./])(\\d\\d?)\\2(\\d{4}|\\d\\d?)"
+            + "(?:[T ]([01]\\d|2[0-3]):([0-5]\\d)(?::([0-5]\\d)(?:\\.(\\d{1,6}))?)?Z?)?");
 
     private static final Pattern BLANKS = Pattern.compile("\\h{2,}|[\\h&&[^ ]]");
     private static final Pattern ACCENTS = Pattern.compile("\\p{M}");
@@ -112,16 +116,17 @@ public record Day(
 
     /// The date in a text without blanks around it, or null if there is none. A time without a zone is in UTC.
     public static @Nullable Day parse(String written) {
-        if (written.length() < CHARS_MIN
-                || written.length() > CHARS_MAX
-                || written.chars().noneMatch(Character::isDigit)) return null;
+        if (written.length() < CHARS_MIN || written.length() > CHARS_MAX) return null;
+        Matcher usual = USUAL.matcher(written);
+        if (usual.matches()) return usual(usual);
+        if (written.chars().noneMatch(Character::isDigit)) return null;
         String text = BLANKS.matcher(written).replaceAll(" ");
         if (text.indexOf('T') == "yyyymmdd".length())
             text = COMPACT.matcher(text).replaceFirst("$1-$2-$3T$4:$5:$6");
         Matcher time = TIME.matcher(text);
         if (!time.find()) return date(text);
         Day day = date(text.substring(0, time.start()) + (time.group("year") == null ? "" : time.group("year")));
-        if (day == null) return null;
+        if (day == null || isSpan(time)) return null;
         try {
             LocalTime clock = clock(time);
             ZoneId zone = zone(time);
@@ -133,6 +138,31 @@ public record Day(
         } catch (DateTimeException impossible) {
             return null;
         }
+    }
+
+    /// The date in `20261203`, in `03122026`, or in the `3122026` that a spreadsheet makes of it; or null. The
+    /// digits may as well be a number, so only the years 1900 to 2099 count.
+    static @Nullable Day ofDigits(String text) {
+        if (text.length() != 7 && text.length() != 8) return null;
+        for (int i = 0; i < text.length(); i++) if (text.charAt(i) < '0' || text.charAt(i) > '9') return null;
+        int style = STYLES.indexOf('0');
+        int yearAt = text.length() - 4;
+        if (text.startsWith("19", yearAt) || text.startsWith("20", yearAt)) {
+            String first = text.substring(0, yearAt - 2);
+            String second = text.substring(yearAt - 2, yearAt);
+            String year = text.substring(yearAt);
+            LocalDate dayFirst = day(year, Integer.parseInt(second), first);
+            return of(style, true, dayFirst, day(year, Integer.parseInt(first), second), null);
+        }
+        if (text.length() == 7 || !text.startsWith("19") && !text.startsWith("20")) return null;
+        LocalDate date = day(text.substring(0, 4), Integer.parseInt(text.substring(4, 6)), text.substring(6));
+        return of(style, false, date, date, date);
+    }
+
+    /// As [#parse], for a text that is known to be meant as a date, and so may be digits alone.
+    public static @Nullable Day parseKnown(String written) {
+        Day day = ofDigits(written);
+        return day == null ? parse(written) : day;
     }
 
     /// The day that is meant; null if the orders leave that open, or do not fit.
@@ -153,8 +183,9 @@ public record Day(
 
     /// Whether the text alone does not say which day it means.
     boolean isOpen() {
-        LocalDate first = readings.values().iterator().next();
-        return needsOrder || !readings.values().stream().allMatch(first::equals);
+        LocalDate dayFirst = readings.get(Order.DMY);
+        LocalDate monthFirst = readings.get(Order.MDY);
+        return needsOrder || dayFirst != null && monthFirst != null && !dayFirst.equals(monthFirst);
     }
 
     /// True for `1.2.10` and `2026.1.5`.
@@ -166,6 +197,46 @@ public record Day(
         return MONTHS.getOrDefault(plain(word), 0) > 0;
     }
 
+    private static @Nullable Day usual(Matcher parts) {
+        Day day = numeric(parts);
+        if (day == null || parts.group(5) == null) return day;
+        int second = parts.group(7) == null ? 0 : Integer.parseInt(parts.group(7));
+        var time = LocalTime.of(
+                Integer.parseInt(parts.group(5)), Integer.parseInt(parts.group(6)), second, nanos(parts.group(8)));
+        return new Day(day.readings, day.style, day.needsOrder, time, day.zone);
+    }
+
+    /// True for `10:00-11:30`, whose end is more likely a later time than an offset from UTC.
+    private static boolean isSpan(Matcher time) {
+        return "-".equals(time.group("sign"))
+                && time.group("second") == null
+                && !time.group().contains("T")
+                && number(time, "hours") >= number(time, "hour");
+    }
+
+    /// @param parts its first four groups are a number, the separator, and two more numbers
+    private static @Nullable Day numeric(Matcher parts) {
+        String first = parts.group(1);
+        String middle = parts.group(3);
+        String last = parts.group(4);
+        int style = STYLES.indexOf(parts.group(2));
+        LocalDate yearFirst = day(first, Integer.parseInt(middle), last);
+        if (first.length() == 4) {
+            // 4711.10.10 and 1000/1/2 are more likely the numbers of accounts.
+            boolean isCode = !parts.group(2).equals("-") && !isUsualYear(Integer.parseInt(first))
+                    || style == 0 && isLikeVersion(first + "." + middle + "." + last);
+            return of(style, isCode, yearFirst, yearFirst, yearFirst);
+        }
+        LocalDate dayFirst = day(last, Integer.parseInt(middle), first);
+        LocalDate monthFirst = day(last, Integer.parseInt(first), middle);
+        return last.length() == 1 ? null : of(style, last.length() == 2, dayFirst, monthFirst, yearFirst);
+    }
+
+    /// Programs use the years 1 and 9999 for "always" and "never".
+    private static boolean isUsualYear(int year) {
+        return 1700 <= year && year < 2200 || year == 1 || year == 9999;
+    }
+
     private static @Nullable Day date(String written) {
         String text = plain(written);
         Matcher weekday = WEEKDAY.matcher(text);
@@ -175,19 +246,8 @@ public record Day(
 
     private static @Nullable Day dateAlone(String text) {
         Matcher parts = NUMERIC.matcher(text);
-        if (parts.matches()) {
-            String first = parts.group(1);
-            String middle = parts.group(3);
-            String last = parts.group(4);
-            int style = STYLES.indexOf(parts.group(2));
-            LocalDate yearFirst = day(first, Integer.parseInt(middle), last);
-            if (first.length() == 4)
-                return of(style, style == 0 && isLikeVersion(text), yearFirst, yearFirst, yearFirst);
-            LocalDate dayFirst = day(last, Integer.parseInt(middle), first);
-            LocalDate monthFirst = day(last, Integer.parseInt(first), middle);
-            return last.length() == 1 ? null : of(style, last.length() == 2, dayFirst, monthFirst, yearFirst);
-        }
-        int named = STYLES.length() - 1;
+        if (parts.matches()) return numeric(parts);
+        int named = STYLES.indexOf(' ');
         if (parts.usePattern(NAME_FIRST).matches()) {
             LocalDate date = day(parts.group(3), MONTHS.getOrDefault(parts.group(1), 0), parts.group(2));
             return of(named, parts.group(3).length() == 2, date, date, date);
@@ -226,9 +286,11 @@ public record Day(
             if (hour > 12) throw new DateTimeException("no hour of half a day");
             hour = hour % 12 + (time.group("half").equalsIgnoreCase("p") ? 12 : 0);
         }
-        String fraction = time.group("fraction");
-        int nanos = fraction == null ? 0 : Integer.parseInt((fraction + "00000000").substring(0, 9));
-        return LocalTime.of(hour, number(time, "minute"), number(time, "second"), nanos);
+        return LocalTime.of(hour, number(time, "minute"), number(time, "second"), nanos(time.group("fraction")));
+    }
+
+    private static int nanos(@Nullable String fraction) {
+        return fraction == null ? 0 : Integer.parseInt((fraction + "00000000").substring(0, 9));
     }
 
     private static ZoneId zone(Matcher time) {
@@ -248,15 +310,17 @@ public record Day(
         return time.group(group) == null ? 0 : Integer.parseInt(time.group(group));
     }
 
-    /// A text in lower case, without accents, and with hyphens for the signs of a Chinese or Japanese date.
+    /// A text in lower case, without accents, and with hyphens for the signs of an East Asian date.
     private static String plain(String text) {
         String lower = text.toLowerCase(Locale.ROOT);
         if (lower.chars().allMatch(c -> c < 128)) return lower;
-        return ACCENTS.matcher(Normalizer.normalize(lower, Normalizer.Form.NFD))
-                .replaceAll("")
-                .replace('年', '-')
+        String hyphened = lower.replace('年', '-')
                 .replace('月', '-')
-                .replace("日", "");
+                .replace("日", "")
+                .replace('년', '-')
+                .replace('월', '-')
+                .replace("일", "");
+        return ACCENTS.matcher(Normalizer.normalize(hyphened, Normalizer.Form.NFD)).replaceAll("");
     }
 
     /// For each beginning of a word the number of its line, from 1; 0 if several lines have it.

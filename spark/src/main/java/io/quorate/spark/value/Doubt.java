@@ -10,8 +10,9 @@ import org.apache.spark.sql.types.MetadataBuilder;
 import org.apache.spark.sql.types.StructField;
 import org.apache.spark.sql.types.StructType;
 
-/// The mark of a column that is read as text, but may be meant as numbers or dates. It lies in the column's
-/// metadata, which Spark keeps while a query passes the column on. [Uses] finds the queries that it refuses.
+/// The mark of a column of text that may be meant as numbers or dates, or of numbers that may be meant as dates.
+/// It lies in the column's metadata, which Spark keeps while a query passes the column on. [Uses] finds the
+/// queries that it refuses.
 ///
 /// @param refused the mildest use that is refused
 /// @param refusal the message, with the options that settle the doubt
@@ -48,11 +49,16 @@ public record Doubt(Use refused, String refusal) {
 
     /// A column of text with this doubt.
     StructField column(String name) {
+        return column(name, DataTypes.StringType);
+    }
+
+    /// A column with this doubt.
+    StructField column(String name, DataType type) {
         Metadata marks = new MetadataBuilder()
                 .putString(REFUSED, refused.name())
                 .putString(REFUSAL, refusal)
                 .build();
-        return new StructField(name, DataTypes.StringType, true, marks);
+        return new StructField(name, type, true, marks);
     }
 
     /// The metadata of a column and of the members of its objects.

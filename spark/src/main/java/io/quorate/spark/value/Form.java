@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// @param places the fewest places of the numbers; -1 if they have no one form
 /// @param orders see [Day#date]
 /// @param hasGaps whether a text such as `n/a` stands for null
-public record Form(int places, String orders, boolean hasGaps) {
+/// @param dateText the form of dates that stay text
+public record Form(int places, String orders, boolean hasGaps, Optional<DateText> dateText) {
     private static final String PLACES = "quorate.places";
     private static final String ORDERS = "quorate.date-orders";
     private static final String GAPS = "quorate.gaps";
@@ -39,7 +40,13 @@ public record Form(int places, String orders, boolean hasGaps) {
         return new Form(
                 marks.contains(PLACES) ? (int) marks.getLong(PLACES) : -1,
                 marks.contains(ORDERS) ? marks.getString(ORDERS) : order.repeat(Day.STYLES.length()),
-                marks.contains(ORDERS) || marks.contains(GAPS));
+                marks.contains(ORDERS) || marks.contains(GAPS),
+                DateText.of(marks));
+    }
+
+    /// The [#orders] in the metadata of an inferred column of dates.
+    public static String orders(Metadata marks) {
+        return marks.getString(ORDERS);
     }
 
     /// The refusal of a write that would replace the dates of a column by another spelling of them.
@@ -92,6 +99,7 @@ public record Form(int places, String orders, boolean hasGaps) {
 
     /// As [Values#fromJson], in this form.
     public @Nullable Object fromJson(Json value, DataType type, boolean exact) {
+        if (exact && value instanceof Json.Text text) checkDateText(text.text());
         if (type instanceof NumericType || isTime(type)) {
             if (value instanceof Json.Text text) return fromField(text.text().getBytes(UTF_8), type, exact);
             if (value instanceof Json.Literal literal && !literal.equals(Json.Literal.NULL))
@@ -104,6 +112,7 @@ public record Form(int places, String orders, boolean hasGaps) {
     public @Nullable Object fromField(byte[] text, DataType type, boolean exact) {
         if (hasGaps && Values.isScalar(type) && isGap(new String(text, UTF_8).strip(), type)) return null;
         if (isTime(type)) return time(text, type, exact);
+        if (exact && dateText.isPresent()) checkDateText(new String(text, UTF_8));
         Object value = Values.fromField(text, type, exact);
         if (exact && places >= 0 && value != null && !Arrays.equals(toField(value, type), text)) {
             throw new Misfit(Misfit.quote(text) + " is written in another way than the numbers of the sample:"
@@ -112,11 +121,16 @@ public record Form(int places, String orders, boolean hasGaps) {
         return value;
     }
 
+    private void checkDateText(String text) {
+        if (dateText.isPresent() && dateText.get().isInOtherForm(text))
+            throw new Misfit("'" + text + "' is written in another way than the dates of the sample");
+    }
+
     private Object time(byte[] text, DataType type, boolean exact) {
         String written = new String(text, UTF_8).strip();
         boolean isDate = type.equals(DataTypes.DateType);
         // Event times are read by the million, and most are in ISO 8601.
-        Day day = !isDate && Times.isIso(written) ? null : Day.parse(written);
+        Day day = !isDate && Times.isIso(written) ? Day.ofDigits(written) : Day.parseKnown(written);
         if (day == null || isDate && day.time() != null) return Scalars.parse(written.getBytes(UTF_8), type, exact);
         LocalDate date = day.date(orders);
         if (date == null) {

@@ -140,24 +140,38 @@ public final class Shape implements Serializable {
         boolean isNested = elements != null || members != null;
         if (choices.isText(name)) return texts.text(name, choices, false);
         if (elements != null && hasOnlyNumbers()) {
-            return new StructField(
-                    name,
-                    type(name, choices),
-                    true,
-                    elements.column(name, choices).metadata());
+            return new StructField(name, type(name, choices), true, elements.marksOfNumbers(name, choices));
         }
         if (choices.isNumber(name)) {
             if (isNested || !(type instanceof NumericType))
                 throw new IllegalArgumentException("number-columns: '" + name + "' is no column of numbers");
             return new StructField(name, type, true, Form.withGaps(Metadata.empty()));
         }
-        if (isNested) return DataTypes.createStructField(name, type(name, choices), true);
+        if (isNested) {
+            DataType nested = type(name, choices);
+            boolean hasTexts = nested instanceof ArrayType array && array.elementType().equals(DataTypes.StringType);
+            Metadata marks = elements != null && hasTexts ? elements.texts.marksOfArray(name, choices) : Metadata.empty();
+            return new StructField(name, nested, true, marks);
+        }
         if (type.equals(DataTypes.StringType)) return texts.column(name, choices, true);
         if (!(type instanceof NumericType)) return DataTypes.createStructField(name, type(name, choices), true);
+        return texts.orDates(numbers(name, type, choices), choices);
+    }
+
+    /// The column for values that all have a type of numbers, or are missing.
+    private StructField numbers(String name, DataType type, Choices choices) {
         if (hasStrings) return texts.text(name, choices, true);
         if (gap == null) return numerals.column(name, type, choices, hasLiterals ? Use.COPY : Use.MATCH);
         String refusal = "column '" + name + "' has numbers, and '" + gap + "', which would be NULL among them";
         return new Doubt(Use.MATCH, refusal + choices.numberOrText(name)).column(name);
+    }
+
+    /// The marks for an array of these numbers, or of arrays of them.
+    private Metadata marksOfNumbers(String name, Choices choices) {
+        if (elements != null) return elements.marksOfNumbers(name, choices);
+        return choices.isNumber(name)
+                ? Metadata.empty()
+                : numbers(name, scalarType(), choices).metadata();
     }
 
     /// The column for keys, which is text unless a type prints each of them as it is.

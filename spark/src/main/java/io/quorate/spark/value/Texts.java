@@ -2,15 +2,19 @@ package io.quorate.spark.value;
 
 import io.quorate.spark.value.Doubt.Use;
 import java.io.Serializable;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.spark.sql.types.DataTypes;
+import org.apache.spark.sql.types.Metadata;
+import org.apache.spark.sql.types.NumericType;
 import org.apache.spark.sql.types.StructField;
 import org.jspecify.annotations.Nullable;
 
 /// The values of a column that is not numbers. They are dates if all of them are. Otherwise they are text, with
-/// a [Doubt] if at least half of them look like numbers or dates.
+/// a [Doubt] if at least half of them look like numbers or dates. A few words that repeat, such as `pending`,
+/// count once.
 public final class Texts implements Serializable {
     /// Marks of a missing value. In a column of text they stay text: NA is also Namibia.
     private static final Set<String> MISSING =
@@ -29,15 +33,34 @@ public final class Texts implements Serializable {
             Pattern.compile("(?:\\d\\d?:\\S+ |\\p{L}{3},? )?(?:\\d\\d?([-./])\\d\\d?\\1\\d{4}"
                     + "|\\d{4}([./])\\d\\d?\\2\\d\\d?|\\d\\d?\\W{1,2}\\p{L}{3,}\\W{1,2}\\d{4}|\\p{L}{3,}\\.? \\d\\d?,? \\d{4})"
                     + "(?:,? (?:at )?\\d.*| \\p{L}\\.?)?");
+    /// A date of numbers among other words: `Thu 12/3/26 10:00 IST`, `2026/12/3 上午10:00`.
+    private static final Pattern DATE_INSIDE = Pattern.compile("(?<![\\w./-])(?:\\d\\d?([-./])\\d\\d?\\1(?:\\d\\d){1,2}"
+            + "|\\d{4}([./])\\d\\d?\\2\\d\\d?|\\d{4}[年년] ?\\d\\d?)(?!\\d|[./-]\\d)");
+    /// A word that may be the month of a date: it stands between two numbers, or before them.
+    private static final Pattern MONTH_INSIDE = Pattern.compile("(?<!\\w)\\d\\d?(?:st|nd|rd|th)?[-./ ]{0,2}(?:of |de )?"
+            + "(\\p{L}{3,10})[-./,' ]{0,3}(?:de )?\\d\\d|(?<!\\p{L})(\\p{L}{3,10})\\.? {1,2}\\d\\d?(?:st|nd|rd|th)?,? '?\\d\\d");
     /// Values that sort rightly as text if all have their digits in the same places: 01067, 09:30, 2026-12.
     private static final Pattern SORTABLE = Pattern.compile("\\+?[\\d:]+|\\d{4}[-/].*");
 
     /// So many more values of plain text than others settle a column, and spare the patterns for the rest.
     private static final int SETTLING_COUNT = 10_000;
+    /// More different words than these are no placeholders among numbers or dates.
+    private static final int WORDS_MAX = 8;
+    /// The length of `2026-12-03T10:00`. A sign behind it begins an offset from UTC.
+    private static final int OFFSET_AT_MIN = 16;
     /// No number or date is longer.
-    private static final int CHARS_MAX = 100;
+    public static final int CHARS_MAX = 100;
 
     private final Dates dates = new Dates();
+    /// The values that are digits alone and may be dates; their count, and that of those with the year last.
+    private final Dates digits = new Dates();
+
+    private long digitsCount;
+    private long yearLastCount;
+    /// The first different values that look like neither numbers nor dates, and the first that do.
+    private final Set<String> words = new HashSet<>();
+
+    private final Set<String> figures = new HashSet<>();
     /// Values that are not missing, and those of them that are dates, are like versions, and look like either
     /// kind.
     private long count;
@@ -69,10 +92,13 @@ public final class Texts implements Serializable {
             hasWordForGap |= !text.isEmpty();
             return null;
         }
-        boolean isSettled = count - 2 * (dateCount + likeDateCount + likeNumberCount) > SETTLING_COUNT;
+        boolean isSettled = words.size() > WORDS_MAX
+                ? count - 2 * (dateCount + likeDateCount + likeNumberCount) > SETTLING_COUNT
+                : words.contains(text);
         count++;
         if (first == null) first = text;
         hasOneShape = hasOneShape && haveOneShape(first, text);
+        addDigits(text);
         Day day = isNumber || isSettled ? null : Day.parse(text);
         if (day != null) {
             dates.add(day, text);
@@ -82,16 +108,29 @@ public final class Texts implements Serializable {
             likeNumberCount++;
         } else {
             if (odd == null) odd = text;
-            if (isSettled || text.length() > CHARS_MAX) return null;
-            if (LIKE_DATE.matcher(text).matches()) likeDateCount++;
-            else if (LIKE_NUMBER.matcher(text).matches() || isPartOfDate(text)) likeNumberCount++;
+            if (isSettled) return null;
+            boolean isShort = text.length() <= CHARS_MAX;
+            if (isShort && LIKE_DATE.matcher(text).matches()) {
+                likeDateCount++;
+            } else if (isShort && (LIKE_NUMBER.matcher(text).matches() || hasPartOfDate(text))) {
+                likeNumberCount++;
+            } else {
+                keep(words, isShort ? text : text.substring(0, CHARS_MAX + 1));
+                return null;
+            }
         }
+        keep(figures, text);
         return day;
     }
 
     /// Adds the values of another part of the column.
     public void add(Texts other) {
         dates.add(other.dates);
+        digits.add(other.digits);
+        digitsCount += other.digitsCount;
+        yearLastCount += other.yearLastCount;
+        other.words.forEach(word -> keep(words, word));
+        other.figures.forEach(figure -> keep(figures, figure));
         count += other.count;
         dateCount += other.dateCount;
         versionCount += other.versionCount;
@@ -108,9 +147,34 @@ public final class Texts implements Serializable {
     ///
     /// @param keepsIso whether dates stay text if they are all in one form of ISO 8601
     public StructField column(String name, Choices choices, boolean keepsIso) {
-        if (count == 0 || dateCount < count || choices.isText(name)) return text(name, choices, false);
-        if (keepsIso && dates.isOrderedAsText() && !hasWordForGap) return plain(name);
+        boolean staysIso = keepsIso && dates.isOrderedAsText() && !hasWordForGap;
+        if (count == 0 || dateCount < count || staysIso || choices.isText(name))
+            return orDates(text(name, choices, false), choices);
         return dates.column(name, choices, gap != null, versionCount * 2 > count ? Use.MATCH : Use.COPY);
+    }
+
+    /// Settles whether a column of numbers or text has dates in digits alone. They are dates if the user has
+    /// named their order. Otherwise `20261203` stays as it is, because it sorts by time, and `03122026` gets a
+    /// [Doubt].
+    public StructField orDates(StructField column, Choices choices) {
+        String name = column.name();
+        if (digitsCount == 0 || choices.isText(name) || choices.isNumber(name)) return column;
+        Day.Order order = choices.dateOrder();
+        boolean isAllDates = hasOnlyDigitDates();
+        if (isAllDates && (order == Day.Order.YMD || order != null && yearLastCount > 0))
+            return digits.column(name, choices, gap != null, Use.COPY);
+        if (!hasYearsLast() || Doubt.in(column).anyMatch(doubt -> doubt.refused() == Use.COPY)) return column;
+        String refusal = "column '" + name + "' has digits that may be dates, "
+                + (isAllDates ? "such as '" + first + "': " + choices.order() : "and other values: correct them")
+                + (column.dataType() instanceof NumericType ? ", " + choices.number(name) : "") + ", or "
+                + choices.text(name);
+        return new Doubt(Use.MATCH, refusal).column(name, column.dataType());
+    }
+
+    /// The doubt about an array of these values. Its elements stay text.
+    public Metadata marksOfArray(String name, Choices choices) {
+        Metadata marks = text(name, choices, false).metadata();
+        return Doubt.of(marks).filter(doubt -> doubt.refused() == Use.MATCH).isPresent() ? marks : Metadata.empty();
     }
 
     /// The column as text, whatever its values are.
@@ -121,11 +185,15 @@ public final class Texts implements Serializable {
         boolean isAllDates = dateCount == count;
         boolean isSortable = isAllDates
                 ? dates.isOrderedAsText()
-                : hasOneShape && SORTABLE.matcher(first).matches();
-        if (isSortable && !hasWordForGap || (dateCount + likeDateCount + likeNumberCount) * 2 < count)
-            return plain(name);
+                : hasOneShape && SORTABLE.matcher(first).matches() && !hasYearsLast();
+        if (isSortable && !hasWordForGap)
+            return isAllDates || hasOnlyDigitDates() ? new DateText(first).column(name) : plain(name);
+        boolean hasFewWords = words.size() <= WORDS_MAX && figures.size() >= Math.max(2, words.size());
+        if (!hasFewWords && (dateCount + likeDateCount + likeNumberCount) * 2 < count) return plain(name);
         // Such dates would not even match their ISO form.
-        long respelledCount = likeDateCount + (dates.isOrderedAsText() ? 0 : dateCount - versionCount);
+        boolean isRespelled = hasYearsLast()
+                || (likeDateCount > 0 || !dates.isOrderedAsText())
+                        && (likeDateCount + dateCount - versionCount) * 2 >= count;
         String start = "column '" + name + "' is text, ";
         String refusal;
         if (isQuoted && odd == null && dateCount == 0) {
@@ -136,7 +204,12 @@ public final class Texts implements Serializable {
                     + value.substring(0, Math.min(value.length(), CHARS_MAX)) + "': " + choices.text(name)
                     + "; try_cast and to_date can then convert it";
         }
-        return new Doubt(respelledCount * 2 >= count ? Use.MATCH : Use.ORDER, refusal).column(name);
+        return new Doubt(isRespelled ? Use.MATCH : Use.ORDER, refusal).column(name);
+    }
+
+    /// Whether all values are digits alone that may be dates.
+    public boolean hasOnlyDigitDates() {
+        return count > 0 && digitsCount == count;
     }
 
     /// Whether all values are dates, and some are not in one form of ISO 8601.
@@ -148,15 +221,42 @@ public final class Texts implements Serializable {
         return DataTypes.createStructField(name, DataTypes.StringType, true);
     }
 
-    private static boolean isPartOfDate(String text) {
-        Matcher parts = PART_OF_DATE.matcher(text);
-        return parts.matches() && parts.group(1).length() < text.length() && Day.isMonth(parts.group(1));
+    private void addDigits(String text) {
+        Day day = Day.ofDigits(text);
+        if (day == null) return;
+        digits.add(day, text);
+        digitsCount++;
+        // Round amounts would otherwise pass for days of the year 2000.
+        if (day.needsOrder() && !text.endsWith("000")) yearLastCount++;
     }
 
-    private static boolean haveOneShape(String one, String other) {
+    /// Whether most values are like `03122026`.
+    private boolean hasYearsLast() {
+        return yearLastCount * 2 > count;
+    }
+
+    private static void keep(Set<String> values, String value) {
+        if (values.size() <= WORDS_MAX) values.add(value);
+    }
+
+    private static boolean hasPartOfDate(String text) {
+        if (text.chars().noneMatch(Character::isDigit)) return false;
+        Matcher parts = PART_OF_DATE.matcher(text);
+        return parts.matches() && Day.isMonth(parts.group(1))
+                || DATE_INSIDE.matcher(text).find()
+                || MONTH_INSIDE
+                        .matcher(text)
+                        .results()
+                        .anyMatch(date -> Day.isMonth(date.group(date.group(1) == null ? 2 : 1)));
+    }
+
+    /// Whether two texts differ only in digits, and not in those of an offset from UTC.
+    static boolean haveOneShape(String one, String other) {
         if (one.length() != other.length()) return false;
         for (int i = 0; i < one.length(); i++) {
             char c = one.charAt(i);
+            if (i >= OFFSET_AT_MIN && (c == '+' || c == '-') && one.lastIndexOf(':', i) >= 0)
+                return one.regionMatches(i, other, i, one.length() - i);
             if (c != other.charAt(i) && !(Character.isDigit(c) && Character.isDigit(other.charAt(i)))) return false;
         }
         return true;

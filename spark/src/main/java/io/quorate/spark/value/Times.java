@@ -18,6 +18,11 @@ public final class Times {
     private static final BigDecimal MILLIS_MAX = BigDecimal.TEN.pow(14);
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,20}(\\.\\d{1,20})?([eE]\\+?\\d{1,2})?");
+    /// Digits that spell a date and a time, as for `LATENESS`.
+    private static final Pattern SPELLED = Pattern.compile(
+            "((?:19|20)\\d\\d(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\\d|3[01]))((?:[01]\\d|2[0-3])(?:[0-5]\\d){1,2})");
+    /// A spreadsheet's count of days. As seconds, it would be a time on the first day of 1970.
+    private static final Pattern SERIAL = Pattern.compile("[1-6]\\d{4}(\\.\\d+)?");
     /// The forms that `LATENESS` reads, and years with a sign.
     private static final Pattern ISO = Pattern.compile("([-+]\\d{4,6}(?=-)|\\d{4})-?(\\d\\d)-?(\\d\\d)"
             + "(?:[Tt ](\\d\\d)(?::?(\\d\\d)(?::?(\\d\\d)(?:[.,](\\d{1,6})\\d*)?)?)?"
@@ -30,6 +35,9 @@ public final class Times {
     /// @throws DateTimeException if the text is none of these
     public static long parse(String text) {
         if (!NUMBER.matcher(text).matches()) return micros(iso(text));
+        Matcher spelled = SPELLED.matcher(text);
+        if (spelled.matches()) return micros(iso(spelled.group(1) + "T" + spelled.group(2)));
+        if (SERIAL.matcher(text).matches()) throw new DateTimeException("may be a number of days");
         var number = new BigDecimal(text);
         if (number.abs().compareTo(MILLIS_MAX) >= 0) throw new DateTimeException("too large for milliseconds");
         int digits = number.abs().compareTo(MILLIS_MIN) < 0 ? 6 : 3;

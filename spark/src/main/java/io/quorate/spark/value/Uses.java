@@ -9,10 +9,13 @@ import java.util.Set;
 import org.apache.spark.sql.catalyst.expressions.Alias;
 import org.apache.spark.sql.catalyst.expressions.Attribute;
 import org.apache.spark.sql.catalyst.expressions.Between;
+import org.apache.spark.sql.catalyst.expressions.BinaryComparison;
 import org.apache.spark.sql.catalyst.expressions.Cast;
 import org.apache.spark.sql.catalyst.expressions.ExprId;
 import org.apache.spark.sql.catalyst.expressions.Expression;
 import org.apache.spark.sql.catalyst.expressions.GetStructField;
+import org.apache.spark.sql.catalyst.expressions.In;
+import org.apache.spark.sql.catalyst.expressions.Literal;
 import org.apache.spark.sql.catalyst.expressions.OuterReference;
 import org.apache.spark.sql.catalyst.expressions.ScalarSubquery;
 import org.apache.spark.sql.catalyst.expressions.WindowFrame;
@@ -29,17 +32,19 @@ import org.apache.spark.sql.catalyst.plans.logical.SetOperation;
 import org.apache.spark.sql.catalyst.plans.logical.Union;
 import org.apache.spark.sql.types.ArrayType;
 import org.apache.spark.sql.types.DataType;
+import org.apache.spark.sql.types.Metadata;
 import org.apache.spark.sql.types.StringType;
 import org.apache.spark.sql.types.StructField;
+import org.apache.spark.unsafe.types.UTF8String;
 import scala.collection.Seq;
 import scala.jdk.javaapi.CollectionConverters;
 
 /// Follows the columns with a [Doubt] through an analyzed plan, and refuses a query whose result depends on
-/// one.
+/// one. It also refuses to compare a [DateText] with dates in another form.
 public final class Uses {
     /// Expressions that only pass their operands on, or ask whether they are null.
     private static final Set<String> COPYING =
-            Set.of("Alias", "Count", "CreateNamedStruct", "IsNotNull", "IsNull", "ToPrettyString", "TypeOf");
+            Set.of("Alias", "Count", "CreateNamedStruct", "IsNotNull", "IsNull", "StructsToJson", "ToPrettyString", "TypeOf");
 
     private static final Set<String> ORDERING = Set.of(
             "ArrayMax",
@@ -74,6 +79,12 @@ public final class Uses {
         for (StructField column : query.schema().fields()) Doubt.in(column).forEach(doubt -> doubt.check(Use.COPY));
     }
 
+    /// Whether [#check] may refuse a query because of this column.
+    public static boolean isLimited(StructField column) {
+        return Doubt.marks(column)
+                .anyMatch(marks -> Doubt.of(marks).isPresent() || DateText.of(marks).isPresent());
+    }
+
     private void visit(LogicalPlan step) {
         List<LogicalPlan> inputs = list(step.children());
         inputs.forEach(this::visit);
@@ -103,11 +114,45 @@ public final class Uses {
         check(
                 expression.children(),
                 isConversion || ORDERING.contains(kind) ? Use.ORDER : isCopy ? Use.COPY : Use.MATCH);
-        if (expression instanceof Between range) doubt(range.input()).ifPresent(doubt -> doubt.check(Use.ORDER));
+        if (expression instanceof BinaryComparison || expression instanceof In) compare(operands);
+        if (expression instanceof Between range) {
+            doubt(range.input()).ifPresent(doubt -> doubt.check(Use.ORDER));
+            compare(List.of(range.input(), range.lower(), range.upper()));
+        }
         if (ORDERING_BY.contains(kind)) doubt(operands.get(1)).ifPresent(doubt -> doubt.check(Use.ORDER));
         if (expression instanceof AggregateExpression aggregate && aggregate.isDistinct())
             check(aggregate.aggregateFunction().children(), Use.MATCH);
         if (expression instanceof Alias alias) doubt(alias).ifPresent(doubt -> derived.put(alias.exprId(), doubt));
+    }
+
+    /// Checks the comparison of the first operand with each of the others.
+    private void compare(List<Expression> operands) {
+        for (Expression other : operands.subList(1, operands.size())) {
+            compare(operands.get(0), other);
+            compare(other, operands.get(0));
+        }
+    }
+
+    private void compare(Expression value, Expression other) {
+        Optional<String> literal = other instanceof Literal its && its.value() instanceof UTF8String text
+                ? Optional.of(text.toString())
+                : Optional.empty();
+        Optional<DateText> others = DateText.of(marks(other));
+        DateText.of(marks(value)).ifPresent(dates -> {
+            literal.ifPresent(dates::checkLiteral);
+            others.ifPresent(those -> dates.checkComparable(those.example()));
+        });
+        // A doubtful text that is compared with dates is meant as dates.
+        if (others.isPresent() || literal.map(Day::parse).filter(day -> !day.needsOrder()).isPresent())
+            doubt(value).ifPresent(doubt -> doubt.check(Use.ORDER));
+    }
+
+    /// The metadata of a column or a member that an expression only names.
+    private static Metadata marks(Expression value) {
+        if (value instanceof OuterReference outer) return outer.e().metadata();
+        if (value instanceof GetStructField member)
+            return member.childSchema().fields()[member.ordinal()].metadata();
+        return value instanceof Attribute column ? column.metadata() : Metadata.empty();
     }
 
     /// Gives the columns of a step the doubts of the columns in the same places.
@@ -128,8 +173,7 @@ public final class Uses {
         if (value instanceof OuterReference outer) return doubt(outer.e().toAttribute());
         if (value instanceof Attribute column)
             return Optional.ofNullable(derived.get(column.exprId())).or(() -> Doubt.of(column.metadata()));
-        if (value instanceof GetStructField member)
-            return Doubt.of(member.childSchema().fields()[member.ordinal()].metadata());
+        if (value instanceof GetStructField) return Doubt.of(marks(value));
         if (value instanceof ScalarSubquery query)
             return doubt(query.plan().output().head());
         if (!value.resolved() || !isText(value)) return Optional.empty();

@@ -3,7 +3,7 @@
 /// Begin at [Values]. [Scalars] has the text of each simple type, [Json] that of nested ones. [Shape] infers a type.
 /// [Spelling] matches names.
 /// [Numerals] has the rule for numbers, and [Texts] that for dates; `batch sql` applies both to files, too.
-/// They mark a column with its [Form], or with a [Doubt] for which [Uses] refuses a query.
+/// They mark a column with its [Form], or with a [Doubt] or as a [DateText], for which [Uses] refuses a query.
 /// A conversion never changes a value: it throws a [Misfit] instead.
 ///
 /// May use nothing. Used by `store`, `read` and `write`.

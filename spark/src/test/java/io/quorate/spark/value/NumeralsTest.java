@@ -29,6 +29,7 @@ class NumeralsTest {
             9.5 12 unknown      | ORDER
             007 12              | ORDER
             $9.50 $12.00        | ORDER
+            ask ask ask ask 9 12 | ORDER
             01067 10115         | none
             Emma Dune 1984      | none
             """)
