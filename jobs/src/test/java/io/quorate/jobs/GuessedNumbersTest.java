@@ -171,7 +171,8 @@ class GuessedNumbersTest {
             assertThat(run("sql", max, "--date-order", "dmy").lines()).endsWith("2026-12-14");
         }
         assertThat(run("sql", "SELECT v FROM digits ORDER BY k").lines()).endsWith("14122026", "25112026");
-        assertThat(run("sql", "SELECT max(v) FROM digits", "--option", "number-columns=v").lines())
+        assertThat(run("sql", "SELECT max(v) FROM digits", "--option", "number-columns=v")
+                        .lines())
                 .endsWith("25112026");
     }
 
@@ -202,10 +203,12 @@ class GuessedNumbersTest {
         String json = file("in.json", row);
         for (String input : List.of("'arrays:*'", json)) {
             assertThat(run("sql", "SELECT a FROM " + input).lines()).endsWith("[\"14.12.2026\",\"25.11.2026\"]");
-            assertThat(run("sql", "SELECT max(d) FROM (SELECT explode(a) d FROM " + input + ")").refusal())
+            assertThat(run("sql", "SELECT max(d) FROM (SELECT explode(a) d FROM " + input + ")")
+                            .refusal())
                     .contains("column 'a' is text");
         }
-        assertThat(run("sql", "SELECT a[0] FROM " + json, "--text", "a").lines()).endsWith("14.12.2026");
+        assertThat(run("sql", "SELECT a[0] FROM " + json, "--text", "a").lines())
+                .endsWith("14.12.2026");
     }
 
     @Test

@@ -83,8 +83,9 @@ class JobsOnTheStoreTest {
         client.write("RPUSH", "queue:ann@example.org", "a", "b").orThrow();
         client.write("SADD", "done:v1.2", "a").orThrow();
 
-        assertThat(sql("SELECT position, element FROM 'queue:ann@example.org' ANTI JOIN 'done:v1.2' ON element = member")
-                        .lines())
+        assertThat(
+                        sql("SELECT position, element FROM 'queue:ann@example.org' ANTI JOIN 'done:v1.2' ON element = member")
+                                .lines())
                 .containsExactly("position element", "1 b");
     }
 

@@ -141,6 +141,7 @@ final class CsvTable {
         if (type.kind() == Kind.BOOLEAN) return type;
         // Some programs quote every cell, and their file of one column then looks like a marked export.
         boolean isText = isQuoted && !(surveyed.get(0).types().size() == 1 && texts.hasOnlyOtherDates());
-        return type.as(isText ? texts.orDates(texts.text(name, choices, true), choices) : texts.column(name, choices, false));
+        return type.as(
+                isText ? texts.orDates(texts.text(name, choices, true), choices) : texts.column(name, choices, false));
     }
 }

@@ -142,11 +142,14 @@ final class JsonType implements Serializable {
             scalar = unquoted;
         } else if (!isNested && scalar.kind() == Kind.TEXT) {
             scalar = scalar.as(
-                    unquoted.isNumber() ? texts.orDates(texts.text(path, choices, true), choices) : texts.column(path, choices, true));
+                    unquoted.isNumber()
+                            ? texts.orDates(texts.text(path, choices, true), choices)
+                            : texts.column(path, choices, true));
         } else if (hasOnlyNumbers()) {
             // Programs write doubles with an exponent where they are very large or small.
             if (numerals.hasOnlyDoublesWithExponent()) scalar = scalar.widen(ColumnType.of(Kind.FLOATING));
-            scalar = scalar.as(texts.orDates(numerals.column(path, scalar.inSpark(), choices, Doubt.Use.COPY), choices));
+            scalar =
+                    scalar.as(texts.orDates(numerals.column(path, scalar.inSpark(), choices, Doubt.Use.COPY), choices));
         }
     }
 

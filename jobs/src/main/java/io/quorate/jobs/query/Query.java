@@ -22,8 +22,9 @@ import scala.jdk.javaapi.CollectionConverters;
 final class Query {
     private static final Pattern QUOTED_NAME = Pattern.compile("'([^']+)'");
     /// The parenthesis in front of a subquery, as group 1. The other matches skip quotes and comments.
-    private static final Pattern SUBQUERY = Pattern.compile("(?is)'(?:[^'\\\\]++|\\\\.)*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"|`[^`]*`"
-            + "|--[^\n]*|/\\*.*?\\*/|(\\()(?=\\s*(?:SELECT|WITH|FROM|TABLE)\\b)");
+    private static final Pattern SUBQUERY =
+            Pattern.compile("(?is)'(?:[^'\\\\]++|\\\\.)*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"|`[^`]*`"
+                    + "|--[^\n]*|/\\*.*?\\*/|(\\()(?=\\s*(?:SELECT|WITH|FROM|TABLE)\\b)");
     /// Commands that change nothing. Other commands would create files in the working folder.
     private static final Pattern INQUIRY = Pattern.compile("(?i)\\s*(EXPLAIN|DESCRIBE|DESC)\\b");
 

@@ -47,8 +47,9 @@ public final class Sources {
                     && !tables.contains(name)
                     && client.read("EXISTS", name).number() > 0) singleKeys.add(name);
             if (!isPattern && !tables.contains(name) && !singleKeys.contains(name)) {
-                throw new Refusal("there is no table '" + name + "' and no such key; the tables are " + String.join(", ", tables)
-                        + " (keys outside a table are '" + name + ":*', a file is './" + name + "')");
+                throw new Refusal(
+                        "there is no table '" + name + "' and no such key; the tables are " + String.join(", ", tables)
+                                + " (keys outside a table are '" + name + ":*', a file is './" + name + "')");
             }
         }
         Dataset<Row> rows = reader(name).load();

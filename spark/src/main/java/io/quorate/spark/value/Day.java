@@ -320,7 +320,8 @@ public record Day(
                 .replace('년', '-')
                 .replace('월', '-')
                 .replace("일", "");
-        return ACCENTS.matcher(Normalizer.normalize(hyphened, Normalizer.Form.NFD)).replaceAll("");
+        return ACCENTS.matcher(Normalizer.normalize(hyphened, Normalizer.Form.NFD))
+                .replaceAll("");
     }
 
     /// For each beginning of a word the number of its line, from 1; 0 if several lines have it.

@@ -149,8 +149,10 @@ public final class Shape implements Serializable {
         }
         if (isNested) {
             DataType nested = type(name, choices);
-            boolean hasTexts = nested instanceof ArrayType array && array.elementType().equals(DataTypes.StringType);
-            Metadata marks = elements != null && hasTexts ? elements.texts.marksOfArray(name, choices) : Metadata.empty();
+            boolean hasTexts =
+                    nested instanceof ArrayType array && array.elementType().equals(DataTypes.StringType);
+            Metadata marks =
+                    elements != null && hasTexts ? elements.texts.marksOfArray(name, choices) : Metadata.empty();
             return new StructField(name, nested, true, marks);
         }
         if (type.equals(DataTypes.StringType)) return texts.column(name, choices, true);

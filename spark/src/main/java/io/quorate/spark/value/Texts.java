@@ -37,8 +37,9 @@ public final class Texts implements Serializable {
     private static final Pattern DATE_INSIDE = Pattern.compile("(?<![\\w./-])(?:\\d\\d?([-./])\\d\\d?\\1(?:\\d\\d){1,2}"
             + "|\\d{4}([./])\\d\\d?\\2\\d\\d?|\\d{4}[年년] ?\\d\\d?)(?!\\d|[./-]\\d)");
     /// A word that may be the month of a date: it stands between two numbers, or before them.
-    private static final Pattern MONTH_INSIDE = Pattern.compile("(?<!\\w)\\d\\d?(?:st|nd|rd|th)?[-./ ]{0,2}(?:of |de )?"
-            + "(\\p{L}{3,10})[-./,' ]{0,3}(?:de )?\\d\\d|(?<!\\p{L})(\\p{L}{3,10})\\.? {1,2}\\d\\d?(?:st|nd|rd|th)?,? '?\\d\\d");
+    private static final Pattern MONTH_INSIDE = Pattern.compile(
+            "(?<!\\w)\\d\\d?(?:st|nd|rd|th)?[-./ ]{0,2}(?:of |de )?"
+                    + "(\\p{L}{3,10})[-./,' ]{0,3}(?:de )?\\d\\d|(?<!\\p{L})(\\p{L}{3,10})\\.? {1,2}\\d\\d?(?:st|nd|rd|th)?,? '?\\d\\d");
     /// Values that sort rightly as text if all have their digits in the same places: 01067, 09:30, 2026-12.
     private static final Pattern SORTABLE = Pattern.compile("\\+?[\\d:]+|\\d{4}[-/].*");
 

@@ -43,8 +43,8 @@ import scala.jdk.javaapi.CollectionConverters;
 /// one. It also refuses to compare a [DateText] with dates in another form.
 public final class Uses {
     /// Expressions that only pass their operands on, or ask whether they are null.
-    private static final Set<String> COPYING =
-            Set.of("Alias", "Count", "CreateNamedStruct", "IsNotNull", "IsNull", "StructsToJson", "ToPrettyString", "TypeOf");
+    private static final Set<String> COPYING = Set.of(
+            "Alias", "Count", "CreateNamedStruct", "IsNotNull", "IsNull", "StructsToJson", "ToPrettyString", "TypeOf");
 
     private static final Set<String> ORDERING = Set.of(
             "ArrayMax",
@@ -82,7 +82,8 @@ public final class Uses {
     /// Whether [#check] may refuse a query because of this column.
     public static boolean isLimited(StructField column) {
         return Doubt.marks(column)
-                .anyMatch(marks -> Doubt.of(marks).isPresent() || DateText.of(marks).isPresent());
+                .anyMatch(marks ->
+                        Doubt.of(marks).isPresent() || DateText.of(marks).isPresent());
     }
 
     private void visit(LogicalPlan step) {
@@ -143,7 +144,8 @@ public final class Uses {
             others.ifPresent(those -> dates.checkComparable(those.example()));
         });
         // A doubtful text that is compared with dates is meant as dates.
-        if (others.isPresent() || literal.map(Day::parse).filter(day -> !day.needsOrder()).isPresent())
+        if (others.isPresent()
+                || literal.map(Day::parse).filter(day -> !day.needsOrder()).isPresent())
             doubt(value).ifPresent(doubt -> doubt.check(Use.ORDER));
     }
 

@@ -150,7 +150,8 @@ class DatesTest {
         StructField column = NumeralsTest.column(List.of("2026-12-03"), NumeralsTest.NONE);
         Form form = Form.of(column.metadata(), null);
 
-        assertThat(form.fromField("soon".getBytes(UTF_8), column.dataType(), true)).hasToString("soon");
+        assertThat(form.fromField("soon".getBytes(UTF_8), column.dataType(), true))
+                .hasToString("soon");
         assertThatThrownBy(() -> form.fromField("25.11.2026".getBytes(UTF_8), column.dataType(), true))
                 .hasMessageContaining("in another way");
     }
