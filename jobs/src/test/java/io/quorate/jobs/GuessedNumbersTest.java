@@ -143,6 +143,9 @@ class GuessedNumbersTest {
                 file("in.json", json))) {
             assertThat(run("sql", "SELECT max(v), min(v) FROM " + input).lines())
                     .endsWith("2026-12-14 2026-11-25");
+            assertThat(run("sql", "SELECT v FROM " + input + " WHERE v > '1.12.2026'")
+                            .refusal())
+                    .contains("write it in ISO 8601");
         }
     }
 

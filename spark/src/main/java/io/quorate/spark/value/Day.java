@@ -310,13 +310,14 @@ public record Day(
         return time.group(group) == null ? 0 : Integer.parseInt(time.group(group));
     }
 
-    /// A text in lower case, without accents, and with hyphens for the signs of an East Asian date.
+    /// A text in lower case, without accents, and with hyphens for dashes and the signs of East Asian dates.
     private static String plain(String text) {
         String lower = text.toLowerCase(Locale.ROOT);
         if (lower.chars().allMatch(c -> c < 128)) return lower;
         String hyphened = lower.replace('年', '-')
                 .replace('月', '-')
                 .replace("日", "")
+                .replace('–', '-')
                 .replace('년', '-')
                 .replace('월', '-')
                 .replace("일", "");

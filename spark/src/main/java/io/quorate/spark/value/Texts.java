@@ -25,17 +25,19 @@ public final class Texts implements Serializable {
     private static final Pattern LIKE_NUMBER = Pattern.compile(
             "[-+−(]?(?:\\p{Sc}|[A-Z]{3}\\h)?\\h?-?[.,]?\\d[\\d.,'’/:\\h-]*+"
                     + "(?:[eE][-+]?\\d{1,3}|[%)\\p{Sc}]|(?<=\\h)\\p{L}{1,3}|[AaPp][Mm])?|\\d{4}-\\d\\d-\\d\\d[T ]\\d.*");
-    /// Dec 2026, and 3 Dec.
+    /// Dec 2026, Thursday 3 Dec, and Dec032026.
     private static final Pattern PART_OF_DATE =
-            Pattern.compile("(?:\\d{1,4}\\W{1,2})?(\\p{L}{3,10})(?:\\W{1,2}\\d{1,4})?");
+            Pattern.compile("(?:\\p{L}{2,10},? )?(?:\\d{1,4}(?:st|nd|rd|th)?\\W{0,2})?"
+                    + "(\\p{L}{3,10})(?:\\W{1,2}\\d{1,4}(?:st|nd|rd|th)?|\\d{4,6})?");
     /// Dates that [Day] cannot read: 31.02.2026, or one in another language or with an unknown zone.
     private static final Pattern LIKE_DATE =
             Pattern.compile("(?:\\d\\d?:\\S+ |\\p{L}{3},? )?(?:\\d\\d?([-./])\\d\\d?\\1\\d{4}"
                     + "|\\d{4}([./])\\d\\d?\\2\\d\\d?|\\d\\d?\\W{1,2}\\p{L}{3,}\\W{1,2}\\d{4}|\\p{L}{3,}\\.? \\d\\d?,? \\d{4})"
                     + "(?:,? (?:at )?\\d.*| \\p{L}\\.?)?");
     /// A date of numbers among other words: `Thu 12/3/26 10:00 IST`, `2026/12/3 上午10:00`.
-    private static final Pattern DATE_INSIDE = Pattern.compile("(?<![\\w./-])(?:\\d\\d?([-./])\\d\\d?\\1(?:\\d\\d){1,2}"
-            + "|\\d{4}([./])\\d\\d?\\2\\d\\d?|\\d{4}[年년] ?\\d\\d?)(?!\\d|[./-]\\d)");
+    private static final Pattern DATE_INSIDE =
+            Pattern.compile("(?<![\\w./-])(?:\\d\\d?([-./_\\\\])\\d\\d?\\1(?:\\d\\d){1,2}"
+                    + "|\\d{4}([./])\\d\\d?\\2\\d\\d?|\\d{4}[年년] ?\\d\\d?)(?!\\d|[./-]\\d)");
     /// A word that may be the month of a date: it stands between two numbers, or before them.
     private static final Pattern MONTH_INSIDE = Pattern.compile(
             "(?<!\\w)\\d\\d?(?:st|nd|rd|th)?[-./ ]{0,2}(?:of |de )?"
@@ -58,6 +60,7 @@ public final class Texts implements Serializable {
 
     private long digitsCount;
     private long yearLastCount;
+    private final SixDigits sixDigits = new SixDigits();
     /// The first different values that look like neither numbers nor dates, and the first that do.
     private final Set<String> words = new HashSet<>();
 
@@ -130,6 +133,7 @@ public final class Texts implements Serializable {
         digits.add(other.digits);
         digitsCount += other.digitsCount;
         yearLastCount += other.yearLastCount;
+        sixDigits.add(other.sixDigits);
         other.words.forEach(word -> keep(words, word));
         other.figures.forEach(figure -> keep(figures, figure));
         count += other.count;
@@ -159,7 +163,13 @@ public final class Texts implements Serializable {
     /// [Doubt].
     public StructField orDates(StructField column, Choices choices) {
         String name = column.name();
-        if (digitsCount == 0 || choices.isText(name) || choices.isNumber(name)) return column;
+        if (choices.isText(name) || choices.isNumber(name)) return column;
+        boolean isNumbers = column.dataType() instanceof NumericType;
+        if (isNumbers && sixDigits.mayBeDates()) {
+            String refusal = "column '" + name + "' has digits that may be dates, such as '" + first + "'"
+                    + choices.numberOrText(name) + "; to_date can then convert it";
+            return new Doubt(Use.ORDER, refusal).column(name, column.dataType());
+        }
         Day.Order order = choices.dateOrder();
         boolean isAllDates = hasOnlyDigitDates();
         if (isAllDates && (order == Day.Order.YMD || order != null && yearLastCount > 0))
@@ -167,7 +177,7 @@ public final class Texts implements Serializable {
         if (!hasYearsLast() || Doubt.in(column).anyMatch(doubt -> doubt.refused() == Use.COPY)) return column;
         String refusal = "column '" + name + "' has digits that may be dates, "
                 + (isAllDates ? "such as '" + first + "': " + choices.order() : "and other values: correct them")
-                + (column.dataType() instanceof NumericType ? ", " + choices.number(name) : "") + ", or "
+                + (isNumbers ? ", " + choices.number(name) : "") + ", or "
                 + choices.text(name);
         return new Doubt(Use.MATCH, refusal).column(name, column.dataType());
     }
@@ -186,7 +196,7 @@ public final class Texts implements Serializable {
         boolean isAllDates = dateCount == count;
         boolean isSortable = isAllDates
                 ? dates.isOrderedAsText()
-                : hasOneShape && SORTABLE.matcher(first).matches() && !hasYearsLast();
+                : hasOneShape && SORTABLE.matcher(first).matches() && !hasYearsLast() && !sixDigits.mayBeDates();
         if (isSortable && !hasWordForGap)
             return isAllDates || hasOnlyDigitDates() ? new DateText(first).column(name) : plain(name);
         boolean hasFewWords = words.size() <= WORDS_MAX && figures.size() >= Math.max(2, words.size());
@@ -223,6 +233,7 @@ public final class Texts implements Serializable {
     }
 
     private void addDigits(String text) {
+        sixDigits.add(text);
         Day day = Day.ofDigits(text);
         if (day == null) return;
         digits.add(day, text);

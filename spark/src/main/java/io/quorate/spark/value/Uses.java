@@ -32,6 +32,7 @@ import org.apache.spark.sql.catalyst.plans.logical.SetOperation;
 import org.apache.spark.sql.catalyst.plans.logical.Union;
 import org.apache.spark.sql.types.ArrayType;
 import org.apache.spark.sql.types.DataType;
+import org.apache.spark.sql.types.DatetimeType;
 import org.apache.spark.sql.types.Metadata;
 import org.apache.spark.sql.types.StringType;
 import org.apache.spark.sql.types.StructField;
@@ -111,6 +112,7 @@ public final class Uses {
         boolean isConversion = expression instanceof Cast cast
                 && !(cast.dataType() instanceof StringType)
                 && cast.getTagValue(Cast.USER_SPECIFIED_CAST()).isEmpty();
+        if (isConversion && expression.dataType() instanceof DatetimeType) refuseSpelling(operands.get(0));
         boolean isCopy = COPYING.contains(kind) || expression instanceof Cast && isText(expression);
         check(
                 expression.children(),
@@ -124,6 +126,15 @@ public final class Uses {
         if (expression instanceof AggregateExpression aggregate && aggregate.isDistinct())
             check(aggregate.aggregateFunction().children(), Use.MATCH);
         if (expression instanceof Alias alias) doubt(alias).ifPresent(doubt -> derived.put(alias.exprId(), doubt));
+    }
+
+    /// Spark refuses such a literal too, but advises `try_cast`, with which the query would select no row.
+    private static void refuseSpelling(Expression value) {
+        if (!(value instanceof Literal literal && literal.value() instanceof UTF8String written)) return;
+        String text = written.toString();
+        if (text.matches("\\d{4}-.*") || Day.parse(text) == null) return;
+        throw new IllegalArgumentException(
+                "the query has the date '" + text + "': write it in ISO 8601, as '2026-12-14' or '2026-12-14 15:30'");
     }
 
     /// Checks the comparison of the first operand with each of the others.

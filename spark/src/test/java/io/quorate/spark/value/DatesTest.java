@@ -26,6 +26,7 @@ class DatesTest {
                 "14/12/2026",
                 "12/14/2026",
                 "14-12-2026",
+                "14–12–2026",
                 "2026/12/14",
                 "2026.12.14",
                 "2026. 12. 14.",
@@ -102,6 +103,12 @@ class DatesTest {
             20261203;20261214                | DMY | 20261203 20261214
             20261203;20261214                | YMD | 2026-12-03 2026-12-14
             2012000;25102000                 |     | 2012000 25102000
+            031226;141226;251126             |     | ORDER text-columns
+            31226;141226;251126              |     | ORDER number-columns
+            201001;201002;201003;201104      |     | 201001 201002 201003 201104
+            03_12_2026;14_12_2026            |     | ORDER text-columns
+            Dec032026;Nov252026              |     | ORDER text-columns
+            Thursday 3 December              |     | ORDER text-columns
             4711.10.10;1000.01.01            |     | COPY text-columns
             14.12.2026 10:00-11:00           |     | MATCH text-columns
             due;due;due;due;3.1.2026;4.1.2027 |    | ORDER text-columns
