@@ -37,8 +37,7 @@ public final class UserRequests {
         /// All users after the change.
         ///
         /// @param changesDefault whether a node that knows of no users would take a login that `default` loses
-        /// @param wish identifies the change in [UserList#wishes]; empty for a random number that is not
-        negative
+        /// @param wish identifies the change in [UserList#wishes]; empty for a random one, from 0 on
         record Make(SortedMap<String, String> rulesByName, boolean changesDefault, OptionalLong wish) implements Plan {
             public Make(SortedMap<String, String> rulesByName, boolean changesDefault) {
                 this(rulesByName, changesDefault, OptionalLong.empty());
