@@ -137,6 +137,7 @@ class VerdictTest {
     }
 
     private static void fillLargeHash(Redises source) throws IOException {
+        source.write("CONFIG SET rdbcompression no"); // so that the hash comes in pieces
         for (int i = 0; i < 8; i++) source.write("HSET hash " + i + " " + "v".repeat(400_000));
     }
 
