@@ -78,7 +78,9 @@ final class OneServer implements WholeCluster {
     }
 
     private List<ShardId> firstShardsOf(Others which) {
-        return (which == Others.ALL ? others() : listeners().stream()).map(ShardId::first).toList();
+        return (which == Others.ALL ? others() : listeners().stream())
+                .map(ShardId::first)
+                .toList();
     }
 
     @Override

@@ -1,7 +1,5 @@
 package io.quorate.core.shard;
 
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.identity.NodeId;
@@ -12,6 +10,8 @@ import io.quorate.core.shard.request.WaitReason;
 import io.quorate.core.store.KeptRows;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -180,7 +180,8 @@ class ForwardedWaitTest {
     void noNewcomerOvertakesAClientOfAnotherNodeThatReadsRows() {
         var waiting = waitingAt(2, "BZPOPMIN set 0");
         cluster.node(1).store.isWarm = false;
-        String members = IntStream.range(0, 300).mapToObj(i -> " " + i + " m" + i).collect(Collectors.joining());
+        String members =
+                IntStream.range(0, 300).mapToObj(i -> " " + i + " m" + i).collect(Collectors.joining());
         cluster.node(1).connectPlain().say("ZADD set" + members);
         cluster.work(1);
         var newcomer = cluster.node(1).connectPlain().say("ZCARD set");

@@ -1,6 +1,5 @@
 package io.quorate.server.command;
 
-import io.quorate.core.runtime.WholeCluster.Others;
 import static io.quorate.core.command.Command.Flag.ADMIN;
 import static io.quorate.core.command.Command.Flag.LOADING;
 import static io.quorate.core.command.Command.Flag.NOSCRIPT;
@@ -12,6 +11,7 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.HelpText;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.runtime.WholeCluster.Others;
 import io.quorate.core.shard.blocking.BlockingRequests;
 import io.quorate.server.net.ClientConnection;
 import io.quorate.server.net.Pause;
@@ -405,7 +405,8 @@ final class ClientCommands {
     }
 
     private Reply onOthersToo(Execution execution) {
-        return ClientNodes.withOthers(host, execution, Others.RUNNING, execution.arguments(), others -> errorOr(others, Reply.OK));
+        return ClientNodes.withOthers(
+                host, execution, Others.RUNNING, execution.arguments(), others -> errorOr(others, Reply.OK));
     }
 
     private Reply unblock(Execution execution, Totals all) {

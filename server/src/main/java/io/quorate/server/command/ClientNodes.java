@@ -1,10 +1,10 @@
 package io.quorate.server.command;
 
-import io.quorate.core.runtime.WholeCluster.Others;
 import io.quorate.core.command.Caller;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reply;
 import io.quorate.core.runtime.WholeCluster;
+import io.quorate.core.runtime.WholeCluster.Others;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.server.net.ClientConnection;
 import java.util.List;
@@ -43,13 +43,16 @@ final class ClientNodes {
     private static boolean coversOthers(Host host, Execution execution, Others which) {
         return own(execution.caller()).isPresent()
                 && !execution.caller().seesCluster()
-                && host.wholeCluster().filter(cluster -> cluster.hasOthers(which)).isPresent();
+                && host.wholeCluster()
+                        .filter(cluster -> cluster.hasOthers(which))
+                        .isPresent();
     }
 
     /// Has the other nodes carry out a request too, if the command [covers them][#coversOthers].
     ///
     /// @param merge makes the reply from those of the other nodes, which may be none
-    static Reply withOthers(Host host, Execution execution, Others which, byte[][] request, Function<List<Reply>, Reply> merge) {
+    static Reply withOthers(
+            Host host, Execution execution, Others which, byte[][] request, Function<List<Reply>, Reply> merge) {
         Reply alone = merge.apply(List.of());
         if (!coversOthers(host, execution, which)) return alone;
         WholeCluster cluster = host.wholeCluster().orElseThrow();

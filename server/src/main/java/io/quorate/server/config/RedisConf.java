@@ -235,7 +235,8 @@ public final class RedisConf {
 
     private void take(String place, String written) {
         // Redis reads the name as it reads any other word, so it may be in quotes.
-        String line = QUOTED_NAME.matcher(written).replaceFirst(name -> Matcher.quoteReplacement(unescaped(name.group(2))));
+        String line =
+                QUOTED_NAME.matcher(written).replaceFirst(name -> Matcher.quoteReplacement(unescaped(name.group(2))));
         String directive = line.split("\\s", 2)[0].toLowerCase(Locale.ROOT);
         boolean mayBeSecret =
                 directive.matches(".*(auth|pass|secret).*|sentinel|user") && !directive.equals("tls-auth-clients");

@@ -499,7 +499,8 @@ public final class Users {
     public boolean areOutdated(List<UserLine> lines) {
         ClusterUsers joined = cluster;
         var read = new DeclaredUsers(lines, configuration);
-        if (joined == null || first.baseline.filter(its -> !read.hasNewLines(its)).isEmpty()) return false;
+        if (joined == null
+                || first.baseline.filter(its -> !read.hasNewLines(its)).isEmpty()) return false;
         OptionalLong own = joined.lastTaken(mark -> DeclaredUsers.haveSameLines(mark, read.mark()), 0);
         return own.isPresent()
                 && joined.lastTaken(DeclaredUsers::hasLines, own.getAsLong()).isPresent();

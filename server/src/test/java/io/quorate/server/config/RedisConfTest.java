@@ -91,8 +91,10 @@ class RedisConfTest {
     @ParameterizedTest
     @ValueSource(strings = {"\"%s\"", "'%s'"})
     void theNameOfADirectiveMayBeInQuotes(String quoted) throws IOException {
-        assertThat(translated(quoted.formatted("requirepass") + " a").get(Keys.REQUIREPASS)).isEqualTo("a");
-        assertThat(translated(quoted.formatted("user") + " default off").userLines()).hasSize(1);
+        assertThat(translated(quoted.formatted("requirepass") + " a").get(Keys.REQUIREPASS))
+                .isEqualTo("a");
+        assertThat(translated(quoted.formatted("user") + " default off").userLines())
+                .hasSize(1);
         assertThatThrownBy(() -> translated(quoted.formatted("rename-command") + " FLUSHALL \"\""))
                 .hasMessageContaining("line 1: rename-command");
     }

@@ -1,6 +1,5 @@
 package io.quorate.server.users;
 
-import java.util.function.IntFunction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -198,9 +198,12 @@ class ClusterUsersTest {
             cluster.stop(2);
             // Until the node is known to be down, any such command answers -UNCERTAIN.
             String reply;
-            do reply = Line.ask(cluster.port(0), "AUTH admin a", "CLIENT KILL TYPE pubsub").getLast();
+            do
+                reply = Line.ask(cluster.port(0), "AUTH admin a", "CLIENT KILL TYPE pubsub")
+                        .getLast();
             while (!reply.equals(":0"));
-            assertThat(Line.ask(cluster.port(0), "AUTH admin a", "CLIENT KILL USER default").getLast())
+            assertThat(Line.ask(cluster.port(0), "AUTH admin a", "CLIENT KILL USER default")
+                            .getLast())
                     .startsWith("-UNCERTAIN node n3 does not answer");
         }
     }

@@ -1,6 +1,5 @@
 package io.quorate.core.shard.blocking;
 
-import io.quorate.core.shard.multi.Watches;
 import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 import static io.quorate.core.shard.request.Verdict.Signal.ROUTED;
 import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
@@ -10,6 +9,7 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.gc.WaiterReplies;
+import io.quorate.core.shard.multi.Watches;
 import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.PendingReply;
@@ -97,7 +97,8 @@ public final class RemoteWaiters {
 
     private boolean lacksRoom(Request request, Reply.Blocked blocked) {
         return BlockingState.waitOf(request) == null
-                && !Watches.hasRoom(blocked.rows().size(), keyWaits.bytes(), shard.gate().memory());
+                && !Watches.hasRoom(
+                        blocked.rows().size(), keyWaits.bytes(), shard.gate().memory());
     }
 
     /// Gives a request the place that its client has kept, if it is the same one; else that client waits no more.
