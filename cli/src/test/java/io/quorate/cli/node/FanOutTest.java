@@ -89,6 +89,25 @@ class FanOutTest {
             nodes.call(words("MSET", 500, i -> List.of("k" + i, KILOBYTE.repeat(8))));
             allGet(nodes, 120, 4_000_000, words("MGET", 500, i -> List.of("k" + i)));
         });
+        trials.put("MGET of two partitions", nodes -> {
+            if (nodes.kind == SmallNodes.Kind.SINGLE) return;
+            nodes.call("TABLE", "CREATE", "two", "partition=range");
+            nodes.call("TABLE", "SPLIT", "two", "two:3");
+            nodes.call(words("MSET", 500, i -> List.of("two:" + i, KILOBYTE.repeat(8))));
+            allGet(nodes, 120, 4_000_000, words("MGET", 500, i -> List.of("two:" + i)));
+            for (int i = 10; i < 46; i++) nodes.call("SET", "two:" + i, "v".repeat(MIB / 2));
+            allGet(nodes, 48, 18 * MIB, words("MGET", 36, i -> List.of("two:" + (10 + i))));
+        });
+        trials.put("MSET of two partitions", nodes -> {
+            if (nodes.kind == SmallNodes.Kind.SINGLE) return;
+            nodes.call("TABLE", "CREATE", "both", "partition=range");
+            nodes.call("TABLE", "SPLIT", "both", "both:3");
+            try (var crowd = new Crowd(nodes, 48)) {
+                crowd.send(client ->
+                        one(words("MSET", 50, i -> List.of("both:" + i + ":" + client, KILOBYTE.repeat(80)))));
+                crowd.allGet(0);
+            }
+        });
         trials.put("MGET of one key", nodes -> {
             nodes.call("SET", "k", "v".repeat(MIB));
             allGet(nodes, 40, 15 * MIB, words("MGET", 15, _ -> List.of("k")));

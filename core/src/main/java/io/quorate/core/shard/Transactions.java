@@ -12,6 +12,7 @@ import io.quorate.core.shard.coordinator.TransactionCounts;
 import io.quorate.core.shard.forwarding.Forwarding;
 import io.quorate.core.shard.multi.Watches;
 import io.quorate.core.shard.participant.FeedStamps;
+import io.quorate.core.shard.participant.LargeAnswers;
 import io.quorate.core.shard.participant.Participants;
 import io.quorate.core.shard.participant.TransactionListing;
 import io.quorate.core.shard.partition.CutViews;
@@ -67,6 +68,7 @@ public final class Transactions {
                         reservations,
                         commitWait,
                         stamps,
+                        new LargeAnswers(shard.env(), shard.gate().memory()),
                         forms,
                         blocking::serveKeys,
                         row -> blocking.keyWaits().count(row) > 0),

@@ -17,11 +17,13 @@ public final class AllClients {
 
     final Allowances.Tables allowances = new Allowances.Tables();
 
-    /// The rights to exceed `limits.clients-bytes`: for a request, a reply, and an answer of another shard.
+    /// The rights to exceed `limits.clients-bytes`: for a request, a reply, an answer of another shard, and the rows
+    /// of a transaction.
     final Permits requests = new Permits();
 
     final Permits replies = new Permits();
     final Permits answers = new Permits();
+    final Permits rows = new Permits();
 
     /// Memory of the names that the clients watch, await or subscribe to.
     final AtomicLong namesBytes = new AtomicLong();

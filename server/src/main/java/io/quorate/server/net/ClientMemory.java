@@ -86,7 +86,7 @@ final class ClientMemory {
     void limit(ReplyMemory its) {
         replies = its;
         Runnable tell = () -> ShardThreads.hand(loop, its::settleSoon);
-        its.share(node.replies.of(tell), node.answers.of(tell));
+        its.share(node.replies.of(tell), node.answers.of(tell), node.rows.of(() -> {}));
         its.whenCrowded(() -> clients.forEach(ClientConnection::watch));
         its.limit(limits.repliesBytesMax());
     }

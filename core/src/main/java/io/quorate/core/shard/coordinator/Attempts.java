@@ -2,6 +2,7 @@ package io.quorate.core.shard.coordinator;
 
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
+import io.quorate.core.shard.env.ReplyMemory;
 import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.txn.TxnId;
@@ -57,22 +58,38 @@ public final class Attempts {
 
     void ended(TxnId id) {
         open.remove(id.number());
-        large.remove(id.number());
+        shrunk(id, 0);
     }
 
     /// Learns that an attempt has dropped what it has read, but for so many bytes.
     void shrunk(TxnId id, long bytes) {
+        if (large.isEmpty()) return;
+        if (isFirst(id) && bytes <= sharedBytesMax()) permit().giveBack();
         if (bytes == 0) large.remove(id.number());
         else large.replace(id.number(), bytes);
     }
 
-    /// True if an attempt may have so many bytes in memory. The first large one always may, so that some get through.
+    /// True if an attempt may have so many bytes in memory. The first large one may exceed this shard's part, so
+    /// that some get through, but only in one shard of a node at a time.
     boolean admits(TxnId id, long bytes) {
         if (bytes <= SMALL_BYTES) return true;
         large.put(id.number(), bytes);
-        return large.keySet().iterator().next() == id.number()
-                || large.values().stream().skip(1).mapToLong(Long::longValue).sum()
-                        <= Math.min(bytesMax, OTHERS_BYTES_MAX);
+        if (isFirst(id)) return bytes <= shard.gate().memory().bytesMax() || permit().take();
+        return large.values().stream().skip(1).mapToLong(Long::longValue).sum() <= sharedBytesMax();
+    }
+
+    private boolean isFirst(TxnId id) {
+        return large.keySet().iterator().next() == id.number();
+    }
+
+    private ReplyMemory.Permit permit() {
+        return shard.gate().memory().toGather();
+    }
+
+    /// Most bytes of all large attempts but the first. The limit on replies is this shard's part of the node's.
+    private long sharedBytesMax() {
+        return Math.min(
+                Math.min(bytesMax, OTHERS_BYTES_MAX), shard.gate().memory().bytesMax());
     }
 
     /// True if no attempt is large.

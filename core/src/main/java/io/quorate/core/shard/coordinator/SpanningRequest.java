@@ -77,6 +77,9 @@ final class SpanningRequest implements RowSource {
     private final Retries retries;
     private @Nullable Attempt attempt;
     private @Nullable RemoteRows rows;
+    /// The terms of the last attempt whose rows were dropped.
+    private Target formerTerms;
+
     private Collection<Part> parts = List.of();
 
     private final Builds builds;
@@ -107,6 +110,7 @@ final class SpanningRequest implements RowSource {
         this.owner = owner;
         this.shard = shard;
         this.request = request;
+        formerTerms = request.target();
         builds = new Builds(owner, shard, known.keySet());
         mayWrite = MultiState.mayWrite(request);
         retries = new Retries(shard);
@@ -148,7 +152,7 @@ final class SpanningRequest implements RowSource {
     }
 
     Target terms() {
-        return Objects.requireNonNull(rows).terms();
+        return rows == null ? formerTerms : rows.terms();
     }
 
     /// Lets the request run if its keys are held; else ends it, or has it wait.
@@ -165,6 +169,7 @@ final class SpanningRequest implements RowSource {
             if (isHopeless) return new Verdict.Refuse(Builds.RESTARTED);
         }
         if (attempt != null) return CONTINUE;
+        dropRows();
         return await(() -> {
             Connection connection = request.connection();
             if (connection.heldCount() > 0 && shard.rules().hold(Rule.TRANSACTION_KEEPS_ORDER)) {
@@ -386,6 +391,13 @@ final class SpanningRequest implements RowSource {
         if (attempt != null) attempt.abort();
         attempt = null;
         version++;
+    }
+
+    /// Frees the rows of an attempt that is over, between two runs. They count nowhere while the request waits.
+    void dropRows() {
+        if (attempt != null) return;
+        formerTerms = terms();
+        rows = null;
     }
 
     /// Ends the request without a reply. A commit that may have begun goes on.

@@ -169,6 +169,7 @@ public final class SpanningRequests implements Holder {
     /// Gives up the holds of a request that waits for something else.
     public void release(Request request) {
         of(request).release();
+        of(request).dropRows();
     }
 
     /// Goes on after a run that was too large: builds the value that it has ordered, or ends the request.

@@ -61,6 +61,7 @@ public final class ReplyMemory {
     private long bytesMax = UNLIMITED;
     private Excess made = new Excess(Permit.ALWAYS);
     private Excess received = new Excess(Permit.ALWAYS);
+    private Permit toGather = Permit.ALWAYS;
     private Runnable whenCrowded = () -> {};
     private Runnable whenReceiving = () -> {};
 
@@ -117,14 +118,21 @@ public final class ReplyMemory {
         settleSoon();
     }
 
-    /// Shares the node's memory with other shards. The turn of either permit is told by [#settleSoon].
+    /// Shares the node's memory with other shards. The turn of a permit is told by [#settleSoon].
     ///
     /// @param toMake for replies that this shard makes
     /// @param toReceive for answers of other shards. It is a permit of its own, because their senders keep theirs
     ///     until the answers are taken.
-    public void share(Permit toMake, Permit toReceive) {
+    /// @param toGather see [#toGather]; nobody waits for its turn
+    public void share(Permit toMake, Permit toReceive, Permit toGather) {
+        this.toGather = toGather;
         made = new Excess(toMake);
         received = new Excess(toReceive);
+    }
+
+    /// The permit for the rows that a transaction reads from other partitions, if they exceed the limit.
+    public Permit toGather() {
+        return toGather;
     }
 
     /// Sets a task that runs several times a second while the memory [is crowded][#isCrowded].

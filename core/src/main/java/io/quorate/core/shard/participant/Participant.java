@@ -100,6 +100,7 @@ final class Participant {
     /// @throws Leadership.NoRoom if it has to wait for room
     void handle(TxnMessage.ToLeader message, Fetched fetched, Runnable again) {
         Header header = message.header();
+        leader.shard.answers().heard(header);
         Branch branch = branches.get(header.id());
         if (branch != null && (header.step() > 0 || message instanceof TxnMessage.Renew))
             branch.heardNanos = leader.nowNanos();
@@ -237,6 +238,7 @@ final class Participant {
             leader.answer(new TxnMessage.Sized(read.header(), bytes));
             return;
         }
+        if (!leader.shard.answers().admits(read.header(), bytes)) return;
         boolean isWatchBroken = false;
         for (Needs.Watch watch : needs.watches())
             isWatchBroken |= !leader.shard.watches().isIntact(watch.head(), watch.token())

@@ -66,6 +66,7 @@ public final class Participants implements PartitionObserver {
             Reservations reservations,
             CommitWait commitWait,
             FeedStamps stamps,
+            LargeAnswers answers,
             Predicate<RowForm> forms,
             Runnable serveKeys,
             Predicate<RowKey> isAwaited) {}
