@@ -5,8 +5,10 @@ import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.txn.TxnMessage.Header;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SequencedMap;
+import java.util.function.LongPredicate;
 
-/// Bounds the rows that a shard has sent to coordinators, and that these may not have taken yet.
+/// Bounds the rows that a shard fetches for coordinators, and those that are on their way to them.
 ///
 /// Each coordinator bounds only its own reads, and those of all may meet at one leader. A question whose answer has no
 /// room gets none: its coordinator repeats it.
@@ -22,6 +24,9 @@ public final class LargeAnswers {
     /// By attempt and partition.
     private final Map<Header, Sent> underWay = new LinkedHashMap<>();
 
+    /// The bytes of each large fetch, in the order in which they became large.
+    private final SequencedMap<Fetch, Long> fetches = new LinkedHashMap<>();
+
     private final ShardEnv env;
     private final ReplyMemory replies;
 
@@ -32,6 +37,28 @@ public final class LargeAnswers {
     public LargeAnswers(ShardEnv env, ReplyMemory replies) {
         this.env = env;
         this.replies = replies;
+    }
+
+    /// The room for the rows that are fetched for one question. The first large fetch always has room.
+    final class Fetch implements LongPredicate {
+        private boolean isRefused;
+
+        @Override
+        public boolean test(long bytes) {
+            if (bytes <= SMALL_BYTES) {
+                fetches.remove(this);
+                return true;
+            }
+            fetches.put(this, bytes);
+            long otherBytes =
+                    fetches.values().stream().skip(1).mapToLong(Long::longValue).sum();
+            isRefused = !equals(fetches.firstEntry().getKey()) && otherBytes > replies.bytesMax();
+            return !isRefused;
+        }
+
+        boolean isRefused() {
+            return isRefused;
+        }
     }
 
     /// True if an answer may be sent now. It counts from then on.

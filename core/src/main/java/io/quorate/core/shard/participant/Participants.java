@@ -203,17 +203,23 @@ public final class Participants implements PartitionObserver {
             return;
         }
         boolean needsLog = !(message instanceof TxnMessage.Forget || message instanceof TxnMessage.Renew);
+        var reader = new Fetches.Reader();
+        LargeAnswers.Fetch room = shard.answers().new Fetch();
         run(
                 participant,
-                new Fetches.Reader(),
+                reader,
                 fetched -> {
                     if (!fetching.isEmpty()) fetching.remove(message.header());
+                    if (room.isRefused()) return;
                     requireReady(participant, needsLog);
                     if (message instanceof TxnMessage.Read read && read.isShared()) refuseIfAwaited(read);
                     try {
                         participant.handle(message, fetched, () -> handle(participant, message));
                     } catch (NotResidentException missing) {
-                        if (message instanceof TxnMessage.Read) fetching.add(message.header());
+                        if (message instanceof TxnMessage.Read) {
+                            fetching.add(message.header());
+                            reader.countWith(room);
+                        }
                         throw missing;
                     }
                 },

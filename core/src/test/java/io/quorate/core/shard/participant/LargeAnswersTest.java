@@ -61,4 +61,19 @@ class LargeAnswersTest {
         env.advance(Duration.ofSeconds(3));
         assertThat(answers.admits(question(2, 1), 20 * MIB)).isTrue();
     }
+
+    @Test
+    void fetchesBehindTheFirstLargeOneShareTheLimit() {
+        LargeAnswers.Fetch first = answers.new Fetch();
+        LargeAnswers.Fetch second = answers.new Fetch();
+        LargeAnswers.Fetch third = answers.new Fetch();
+        assertThat(first.test(20 * MIB)).isTrue();
+        assertThat(second.test(4 * MIB)).isTrue();
+        assertThat(third.test(1_000)).isTrue();
+        assertThat(third.test(2 * MIB)).isFalse();
+        assertThat(third.test(0)).isTrue();
+        assertThat(third.isRefused()).isTrue();
+        assertThat(first.test(0)).isTrue();
+        assertThat(second.test(20 * MIB)).isTrue();
+    }
 }
