@@ -167,7 +167,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "A certificate of {{ $labels.instance }} expires within a week"
-          description: Renew it, and send the node SIGHUP. See docs/operate/tls.md.
+          description: Renew it, and send the node SIGHUP. See docs/operate/security.md.
       - alert: QuorateAuditLogLosesLines
         expr: increase(quorate_audit_dropped_lines_total[15m]) > 0
         labels: {severity: warning}

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Plays the five commands of docs/operate/secure-cluster.md in a temporary folder and on free ports, then uses the
+/// Plays the five commands of docs/operate/security.md in a temporary folder and on free ports, then uses the
 /// tools.
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(180)
 class SecureClusterTest {
-    private static final Path MANUAL = Path.of("../docs/operate/secure-cluster.md");
+    private static final Path MANUAL = Path.of("../docs/operate/security.md");
     private static final String TLS = " --cacert certs/ca.crt --cert certs/client.crt --key certs/client.key";
     private static final String ADMIN = " --user admin --password-file certs/admin.password";
     /// The errors of a cluster whose leaders are still taking over.

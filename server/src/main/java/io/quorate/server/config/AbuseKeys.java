@@ -17,7 +17,7 @@ public final class AbuseKeys {
     static final Bytes BYTES = new Bytes(0, 1L << 40);
 
     public static final Key<Long> ADDRESS_CONNECTIONS = live("limits.address-connections", COUNT, 0L, """
-        Most connections of clients from one address: see [limits](../operate/abuse.md#limits). 0: no limit.\
+        Most connections of clients from one address: see [limits](security.md#limits-on-clients). 0: no limit.\
         """);
     public static final Key<Long> ADDRESS_REQUESTS = live("limits.address-requests", COUNT, 0L, """
         Most requests a second from one address. Further requests wait. 0: no limit.\
@@ -45,7 +45,7 @@ public final class AbuseKeys {
             new Time(Time.Unit.MS, Duration.ZERO, Duration.ofMinutes(1)),
             Duration.ofMillis(500),
             """
-            Wait after which a cluster's node refuses requests in an [overload](../operate/abuse.md#overload). \
+            Wait after which a cluster's node refuses requests in an [overload](security.md#overload). \
             0: they wait on, as they always do on a single node.\
             """);
     public static final Key<Duration> LOGIN_DELAY = live(
@@ -53,7 +53,7 @@ public final class AbuseKeys {
             new Time(Time.Unit.MS, Duration.ZERO, Duration.ofSeconds(30)),
             Duration.ofSeconds(2),
             """
-            Longest wait of a login after [failed logins](../operate/abuse.md#failed-logins) from its address. \
+            Longest wait of a login after [failed logins](security.md#failed-logins) from its address. \
             0: no wait.\
             """);
     public static final Key<Duration> LOGIN_TIMEOUT = live(
@@ -63,7 +63,7 @@ public final class AbuseKeys {
             "Time in which a client must log in, or it is disconnected. 0: no limit.");
 
     public static final Key<String> AUDIT_LOG = fixed("audit-log", new Text("a file"), "", """
-        File of the [audit log](../operate/abuse.md#the-audit-log): logins, refusals and administrative \
+        File of the [audit log](security.md#the-audit-log): logins, refusals and administrative \
         commands. Empty: none.\
         """);
     public static final Key<Long> AUDIT_LOG_BYTES =
@@ -74,7 +74,7 @@ public final class AbuseKeys {
             fixed("audit-log-files", new Count(1, 1_000), 4L, "Number of renamed audit logs that are kept.");
 
     public static final Key<Boolean> ADMIN_TRUSTS_LOOPBACK = live("admin-trusts-loopback", new Flag(), true, """
-        Whether the [admin port](../operate/abuse.md#the-admin-port) serves loopback without a login: the health \
+        Whether the [admin port](security.md#the-admin-port) serves loopback without a login: the health \
         checks always, the other paths while `default` needs no password. Other addresses log in.\
         """);
     public static final Key<String> DEV_TOKEN_FILE = fixed("dev-token-file", new Kind.Text("a file"), "", """

@@ -34,7 +34,7 @@ public final class Keys {
 
     public static final Key<String> HOST = fixed("host", new Text("an address of this machine"), "127.0.0.1", """
         Address on which clients are served. Any address but loopback needs `requirepass`, \
-        [users](../operate/users.md), or \
+        [users](../operate/security.md#users), or \
         `protected-mode = no`.\
         """);
     public static final Key<Long> PORT = fixed("port", new Count(-1, 65535), 6379L, """

@@ -19,7 +19,7 @@ public final class PeerKeys {
 
     public static final Key<TlsPeers> TLS =
             new Key<>("tls-peers", new Choice<>(TlsPeers.class), TlsPeers.OFF, false, false, """
-                Mutual TLS [between nodes](../operate/secure-cluster.md). `accept`: TLS where it works, else \
+                Mutual TLS [between nodes](security.md#tls-between-nodes). `accept`: TLS where it works, else \
                 plain text; it \
                 protects nothing, and is the step from `off` to `require` in a running cluster.\
                 """);

@@ -19,7 +19,7 @@ public final class TlsKeys {
     private static final List<String> VERSIONS = List.of("TLSv1.2", "TLSv1.3");
 
     public static final Key<Long> PORT = port("tls-port", -1, """
-        Port for clients with [TLS](../operate/tls.md). 0: any free port. -1: none.\
+        Port for clients with [TLS](security.md#tls). 0: any free port. -1: none.\
         """);
     public static final Key<Long> DIRECT_PORT = port("tls-direct-port", 0, """
         Port for cluster clients with TLS. 0: `tls-port` + 1000, or none without `tls-port`. -1: none.\

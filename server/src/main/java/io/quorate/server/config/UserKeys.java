@@ -7,15 +7,15 @@ public final class UserKeys {
     public static final Key<String> REQUIREPASS_FILE = SecretFiles.keyOf(Keys.REQUIREPASS);
 
     public static final Key<String> ACLFILE = new Key<>("aclfile", new Kind.Text("a file"), "", false, false, """
-        File with a line `user NAME RULE...` for each [user](../operate/users.md), which `ACL SAVE` writes and \
+        File with a line `user NAME RULE...` for each [user](../operate/security.md#users), which `ACL SAVE` writes and \
         `ACL LOAD` reads. \
-        Each start [applies the edits](../operate/users.md#edit-the-settings) of the file, in a cluster to all \
+        Each start [applies the edits](security.md#edits-of-the-settings) of the file, in a cluster to all \
         nodes. Without this key, such lines may stand in the settings file.\
         """);
     public static final Key<String> RECOVER_USER =
             new Key<>("recover-user", new Kind.Text("a user's name"), "", false, false, """
                 When the node starts, sets this user in the whole cluster to what the node's own settings say: the \
-                way back in after [a lost password](../operate/users.md#a-lost-password). Set it for one start only.\
+                way back in after [a lost password](../operate/security.md#a-lost-password). Set it for one start only.\
                 """);
 
     private UserKeys() {}

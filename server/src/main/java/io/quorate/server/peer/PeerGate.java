@@ -50,7 +50,7 @@ final class PeerGate {
     private static final byte[] NOTHING = {};
     private static final int BYTES_AT_FIRST = 256;
     private static final String SET_SECRET = "set cluster-secret-file on all nodes first, in two rolling restarts (see"
-            + " \"Change a running cluster\" in docs/operate/secure-cluster.md)";
+            + " \"Change a running cluster\" in docs/operate/security.md)";
 
     private final PeerConfig config;
     private final GuessLimit guesses = new GuessLimit();
