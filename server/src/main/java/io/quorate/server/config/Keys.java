@@ -107,7 +107,7 @@ public final class Keys {
             new Kind.TimeOrOff(new Time(Time.Unit.S, Duration.ofSeconds(1), Duration.ofDays(30))),
             Health.USUAL_REPAIR_AFTER,
             """
-            Silence after which a node is dead, and its replicas are [rebuilt](../operate/repair.md). Give all nodes the \
+            Silence after which a node is dead, and its replicas are [rebuilt](../operate/recovery.md#automatic-repair). Give all nodes the \
             same value. `CONFIG SET` changes it for the whole cluster, and overrides the nodes' settings from then on.\
             """);
     public static final Key<PipelineOrder> PIPELINE_ORDER =
@@ -118,7 +118,7 @@ public final class Keys {
                 keeps the order of all.\
                 """);
     public static final Key<Long> SCRUB_RATE = live("scrub-rate", new Bytes(0, GIB), 2 * MIB, """
-        Bytes a second that the [scrub](../operate/repair.md#damaged-files) reads, to find damaged files. 0: no scrub.\
+        Bytes a second that the [scrub](../operate/recovery.md#damaged-files) reads, to find damaged files. 0: no scrub.\
         """);
     public static final Key<String> ADVERTISE = fixed("advertise", new Text("an address"), "", """
         Address at which other nodes and cluster clients reach this node, if that is not `host`. Empty: the entry \
