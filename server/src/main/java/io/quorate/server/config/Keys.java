@@ -52,7 +52,7 @@ public final class Keys {
                 When a write is acknowledged. `fsync`: after it is synced, so that it survives a loss of power. \
                 `buffered`: after it is handed to the operating system, so that it survives a crash of the \
                 process; it is synced at most 1 s later. In a cluster durability is an option of each table, and \
-                this key must keep its default, except in a [cluster of one](../operate/cores.md#a-single-node).\
+                this key must keep its default, except in a [cluster of one](../operate/scale.md#a-single-node).\
                 """));
 
     public static final Key<String> NAME = fixed("name", new Text("a name"), "", """
@@ -76,7 +76,7 @@ public final class Keys {
         nodes of `join`. `TABLE EXPLAIN default` shows the layout of a cluster that exists.\
         """);
     public static final Key<Long> SHARDS = fixed("shards", new Count(0, ShardId.COUNT_MAX), 0L, """
-        Least number of [shards](../operate/cores.md), each with a thread of its own. 0: as many as the node's cluster has; \
+        Least number of [shards](../operate/scale.md#shards), each with a thread of its own. 0: as many as the node's cluster has; \
         in a new cluster one for every two cores; on a single node one. More than 1 makes a single node a cluster of one, \
         for good. A cluster gains shards once all its nodes run them, and never loses any.\
         """);
@@ -85,7 +85,7 @@ public final class Keys {
         its `shards` from them. 0: all that it sees.\
         """);
     public static final Key<Long> IO_THREADS = fixed("io-threads", new Count(1, 128), 1L, """
-        As in Redis: above 1, one less than this number of [threads](../operate/cores.md#a-single-node) serve clients' \
+        As in Redis: above 1, one less than this number of [threads](../operate/scale.md#a-single-node) serve clients' \
         sockets, TLS and parsing. Unless it is set, a single node takes half its cores, at most 8.\
         """);
     public static final Key<Long> INITIAL_PARTITIONS = fixed("initial-partitions", new Count(0, 16_384), 0L, """

@@ -43,7 +43,7 @@ final class SizeCommand extends ReportCommand {
     /// The replicas in `bench cluster`.
     private static final int MEASURED_REPLICAS = 3;
 
-    /// Two shards read 1.78 times as fast as one: docs/operate/cores.md.
+    /// Two shards read 1.78 times as fast as one: docs/operate/scale.md.
     private static final String SERIAL_SHARE = "0.12";
 
     private static final double MONTH = Hazard.YEAR / 12;
