@@ -28,7 +28,7 @@ final class UpgradeCommand implements Runnable {
     @Command(
             name = "finish",
             description = {
-                "Turns on what older releases cannot take part in, such as transactions over partitions.",
+                "Turns on what the last release cannot take part in.",
                 "It ends the way back: no node can run an older release afterwards. All nodes must be up."
             },
             mixinStandardHelpOptions = true,

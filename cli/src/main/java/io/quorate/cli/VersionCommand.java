@@ -31,7 +31,7 @@ final class VersionCommand implements Runnable {
                 "quorate " + Objects.requireNonNullElse(built, "(not packaged)"),
                 "java " + Runtime.version() + ", " + System.getProperty("os.name") + " "
                         + System.getProperty("os.arch"),
-                "commit " + Build.commit() + ", feature level " + FeatureLevel.NEWEST
+                "commit " + Build.commit() + ", feature level " + FeatureLevel.CURRENT
             };
         }
     }

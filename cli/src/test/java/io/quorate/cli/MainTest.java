@@ -145,6 +145,6 @@ class MainTest {
     @Test
     void versionNamesCommitAndFeatureLevel() {
         assertThat(run("--version").out())
-                .contains("commit " + Build.commit() + ", feature level " + FeatureLevel.NEWEST);
+                .contains("commit " + Build.commit() + ", feature level " + FeatureLevel.CURRENT);
     }
 }

@@ -34,7 +34,7 @@ final class Connection {
         }
     }
 
-    /// Commands that Redis and older nodes lack.
+    /// Commands that Redis lacks.
     private static final List<String> NEWER = List.of("once", "fenced", "session");
 
     private static final Request SESSION = Request.of("SESSION");

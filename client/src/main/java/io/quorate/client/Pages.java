@@ -16,8 +16,6 @@ final class Pages {
     /// The cursor with which the leader confirms that the tables are unchanged. It is sent when all else is read.
     private static final byte[] END = {'e', 'n', 'd'};
 
-    private static final String ANY_CASE = "ANYCASE";
-
     /// Rows after which a reader gives way: some ten microseconds of a job's work.
     private static final int ROWS_PER_YIELD = 16;
 
@@ -30,8 +28,6 @@ final class Pages {
 
     /// The options that choose fields and rows.
     private final List<Object> choice = new ArrayList<>();
-
-    private boolean isUnchosen;
 
     /// Null behind the last page.
     private byte @Nullable [] cursor = ZERO;
@@ -64,12 +60,7 @@ final class Pages {
         }
         read.equalities().forEach((field, value) -> choice.addAll(List.of("WHERE", field, value)));
         boolean hasNames = !read.equalities().isEmpty() || hasValues && fields != null && !fields.isEmpty();
-        if (read.ignoresCase() && hasNames) choice.add(ANY_CASE);
-    }
-
-    /// True once a node of an older release has refused `ANYCASE`. Pages have all hashes with all fields from then on.
-    boolean isUnchosen() {
-        return isUnchosen;
+        if (read.ignoresCase() && hasNames) choice.add("ANYCASE");
     }
 
     /// The rows of the next page; null behind the last.
@@ -113,21 +104,13 @@ final class Pages {
             }
         }
         Failover.pause(Duration.ofNanos(resumeNanos - System.nanoTime()));
-        try {
-            return failover.read(request(from));
-        } catch (QuorateException refused) {
-            if (isUnchosen || !choice.contains(ANY_CASE) || !"ERR syntax error".equals(refused.getMessage())) {
-                throw refused;
-            }
-            isUnchosen = true;
-            return failover.read(request(from));
-        }
+        return failover.read(request(from));
     }
 
     private Request request(byte[] from) {
         List<Object> arguments = new ArrayList<>(List.of("READ", split.token(), from, "COUNT", pageKeys));
         arguments.addAll(options);
-        if (!isUnchosen) arguments.addAll(choice);
+        arguments.addAll(choice);
         return Request.of("BULK", arguments);
     }
 }

@@ -15,7 +15,6 @@ public final class SplitReader implements Iterator<Row>, AutoCloseable {
     private final Failover failover;
     private final Pages pages;
     private final PageDecoder decoder;
-    private final Projection projection;
     private final LargeValues large;
     private final Consumer<PageDecoder.Alone> onAlone;
     private @Nullable Row next;
@@ -23,7 +22,7 @@ public final class SplitReader implements Iterator<Row>, AutoCloseable {
 
     SplitReader(Failover failover, Split split, ReadOptions options) {
         this.failover = failover;
-        projection = new Projection(options);
+        var projection = new Projection(options);
         pages = new Pages(failover, split, options, true);
         decoder = new PageDecoder(projection.chosen());
         large = new LargeValues(failover, split, projection);
@@ -45,19 +44,12 @@ public final class SplitReader implements Iterator<Row>, AutoCloseable {
         for (byte[] page = pages.next(); page != null; page = pages.next()) {
             decoder.begin(page);
             for (Row row = decoder.next(onAlone); row != null; row = decoder.next(onAlone)) {
-                if (chosen(row, pages, projection) != null) counts[kindOf(row)]++;
+                counts[kindOf(row)]++;
                 pages.afterRow();
             }
             for (Row row = large.next(); row != null; row = large.next()) counts[kindOf(row)]++;
         }
         return new RowCounts(counts[0], counts[1], counts[2], counts[3]);
-    }
-
-    /// A row of a page, with the options applied that its node has not applied; null if they leave the row out.
-    private static @Nullable Row chosen(Row row, Pages pages, Projection projection) {
-        if (!pages.isUnchosen() || !(row instanceof Row.Hash hash)) return row;
-        Fields fields = projection.apply(hash.fields());
-        return fields == null ? null : new Row.Hash(row.key(), fields);
     }
 
     /// The place of a row's kind in [RowCounts].
@@ -72,7 +64,7 @@ public final class SplitReader implements Iterator<Row>, AutoCloseable {
         while (next == null) {
             Row row = decoder.next(onAlone);
             if (row != null) {
-                next = chosen(row, pages, projection);
+                next = row;
                 continue;
             }
             next = large.next();

@@ -60,21 +60,13 @@ class SingleNodeBulkReadTest extends BulkReadContract {
     }
 
     @Test
-    void theClientChoosesFieldsInAnyCaseForANodeOfAnOlderRelease() {
-        fill("older:", 20);
+    void fieldsAreChosenInAnyCase() {
+        fill("case:", 20);
         ReadOptions odd = SMALL_PAGES.inAnyCase().withFields(List.of("N")).where("PARITY", "1");
-        try (var older = new Proxy(
-                        node.port(),
-                        sent -> sent.contains("ANYCASE")
-                                ? new Proxy.Fate.Answer("-ERR syntax error\r\n")
-                                : Proxy.PASS);
-                var its =
-                        QuorateClient.connect(ClientSettings.of(older.address()).withLogin("default", "secret"))) {
-            ReadPlan plan = its.plan(Selection.keys("older:?"), 1);
+        ReadPlan plan = client.plan(Selection.keys("case:?"), 1);
 
-            assertThat(read(its, plan, odd)).hasSize(5).contains("older:3 {n=3}");
-            assertThat(its.count(plan.splits().getFirst(), odd).total()).isEqualTo(5);
-        }
+        assertThat(read(client, plan, odd)).hasSize(5).contains("case:3 {n=3}");
+        assertThat(client.count(plan.splits().getFirst(), odd).total()).isEqualTo(5);
     }
 
     @Test

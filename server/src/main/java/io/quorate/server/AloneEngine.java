@@ -34,7 +34,7 @@ final class AloneEngine implements Engine {
     /// @param division that of the table `default` in a cluster that this node may form later
     AloneEngine(Storage storage, Division division, ShardTerms terms) {
         this.storage = storage;
-        tables = new StandaloneTables(division, form -> terms.observer().prepareFor(form));
+        tables = new StandaloneTables(division);
         List<Command> commands = new ArrayList<>(terms.commands());
         commands.addAll(terms.services().commands());
         shard = new Shard(

@@ -5,7 +5,6 @@ import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Standing;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Health;
 import io.quorate.server.cluster.ClusterNode;
@@ -90,7 +89,7 @@ final class DamageWatch {
     /// @return true if the cluster lets the node give up its folder
     boolean look(ClusterNode node) {
         Metadata metadata = node.node().metadata();
-        if (metadata.level() < FeatureLevel.REPAIR || !metadata.members().isPresent(node.self())) return false;
+        if ( !metadata.members().isPresent(node.self())) return false;
         SortedMap<NodeId, Endpoint> addresses = new TreeMap<>();
         for (Member member : metadata.members().takingPart()) {
             if (member.isDead() || member.id().equals(node.self())) continue;

@@ -60,7 +60,6 @@ final class SeedFetch implements S3Restore.Founder {
 
     private Optional<String> fetch(Seed seed, NodeId self, List<NodeId> voters) {
         try {
-            if (!storage.needsNewestFormat()) throw new IOException("the file FORMAT cannot be written");
             S3Restore.toFounder(seed, self, voters, this);
             return Optional.empty();
         } catch (IOException | RuntimeException failure) {

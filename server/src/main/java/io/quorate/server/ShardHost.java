@@ -26,7 +26,6 @@ import io.quorate.core.shard.ShardConfig;
 import io.quorate.core.shard.env.Event;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.store.OrderedStore;
-import io.quorate.core.store.RowForm;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.core.time.LatencyBuckets;
 import io.quorate.core.tracking.Tracker;
@@ -134,8 +133,6 @@ final class ShardHost implements Figures {
     private boolean isDiskFull;
     /// True if a failed request was logged in this second.
     private boolean hasLoggedBug;
-    /// The forms of rows that the data folder is marked for.
-    private final Set<RowForm> preparedForms = EnumSet.noneOf(RowForm.class);
 
     /// Commands that run longer are kept in the slow log.
     private long slowNanos;
@@ -185,7 +182,7 @@ final class ShardHost implements Figures {
                 new NativeBlocks(MemoryPlan.ofThisProcess().spare(configuration).sharedBy(shardCount));
         SteadyClock time = all.node.clock().steady(configuration.get(Keys.MAX_CLOCK_SKEW));
         env = new EventLoopEnv(loop, time, this::happened, this::bug, longScripts, cacheBlocks);
-        timekeeper = new Timekeeper(this, env, time, storage::needsNewestFormat);
+        timekeeper = new Timekeeper(this, env, time);
         engine = maker.make(new ShardTerms(
                 env, commands(configuration), services, shardConfig(configuration, shardCount), new Observed()));
         clients.serve(shard());
@@ -397,22 +394,6 @@ final class ShardHost implements Figures {
         @Override
         public void executedWithin(Command command, long nanos, boolean hasFailed) {
             commandStats.ranWithin(command, nanos, hasFailed);
-        }
-
-        @Override
-        public boolean prepareFor(RowForm form) {
-            if (preparedForms.contains(form)) return true;
-            boolean isPrepared = switch (form) {
-                case STREAM -> storage.changesStreams();
-                case ARRIVAL -> storage.stampsArrivals();
-                case KEPT -> storage.keepsRows();
-                case COMMIT_WAIT, SPREAD -> storage.needsNewestFormat();
-                case CAPACITY -> storage.boundsTables();
-                case FEEDS -> storage.keepsFeeds();
-                case FIELD_TIMES -> true;
-            };
-            if (isPrepared) preparedForms.add(form);
-            return isPrepared;
         }
     }
 

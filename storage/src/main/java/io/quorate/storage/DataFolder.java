@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// TICKETS    the keys by which members without a secret know each other
 /// ORIGIN     a random number, if the folder was restored ([OriginFile])
 /// SERIES     the name of a single node in its scheduled backups and session tokens ([SeriesFile])
-/// SHARDS     the number of shards that the node's cluster uses, if there are several
+/// SHARDS     the number of shards that the node's cluster uses
 /// RESERVE    zeros that hold room for a full disk ([DiskReserve])
 /// log/       segments of the commit log
 /// rows/      rows in RocksDB
@@ -43,28 +43,14 @@ import org.jspecify.annotations.Nullable;
 /// overflow/  replies that slow clients have not read yet, in files that are unlinked once they are open
 /// ```
 public final class DataFolder implements AutoCloseable {
-    /// Increased when an older program could not read the folders of this one, or this one those of an older program.
-    static final int FORMAT_VERSION = 3;
-    /// The version of a folder whose streams were changed. Format 3 otherwise; but its programs would delete entries of
-    /// trimmed streams that are still there.
-    static final int STREAMS_VERSION = 4;
-    /// The version of a folder whose rows may carry the time of their arrival. Format 4 otherwise.
-    static final int ARRIVALS_VERSION = 5;
+    /// Increased when the last release could not read the folders of this one.
+    static final int FORMAT_VERSION = 10;
 
-    /// The version of a folder that may have locks and tokens of `ONCE`. Format 5 otherwise.
-    static final int KEPT_ROWS_VERSION = 6;
+    /// The format of the first release. Later formats have only added to it, so no row needs a migration.
+    private static final int OLDEST_VERSION = 3;
 
-    /// The version of a folder with anything that programs of format 6 would misread, such as a rewound time.
-    static final int ERAS_VERSION = 7;
-
-    /// The version of a folder with several shards. Format 7 otherwise.
-    static final int SHARDS_VERSION = 8;
-
-    /// The version of a folder with a table that has `max-bytes` or `evict`.
-    static final int CAPACITY_VERSION = 9;
-
-    /// The version of a folder with a table that has had `changes`.
-    static final int NEWEST_VERSION = 10;
+    /// The first format in which every folder has the file SHARDS.
+    private static final int SHARDS_VERSION = 8;
 
     static final String SHARD_COUNT = "SHARDS";
     static final String SHARDS = "shards";
@@ -128,7 +114,7 @@ public final class DataFolder implements AutoCloseable {
         var taken = new DataFolder(
                 folder, FolderLock.take(folder, holder -> "it is in use by " + holder + ": stop the node first"));
         try {
-            if (taken.recovering().isEmpty()) taken.prepare();
+            if (taken.recovering().isEmpty()) taken.requireKnownFormat();
         } catch (IOException | UnusableStoreException e) {
             taken.close();
             throw e;
@@ -149,7 +135,13 @@ public final class DataFolder implements AutoCloseable {
     }
 
     void endRecovery() throws IOException {
-        writeFormat(shardCount() > 1 ? SHARDS_VERSION : ERAS_VERSION);
+        markCurrent();
+    }
+
+    /// Gives the folder the current format. FORMAT changes last, so a crash leaves a folder of either format.
+    private void markCurrent() throws IOException {
+        if (Files.notExists(folder.resolve(SHARD_COUNT))) writeShardCount(1);
+        writeFormat(FORMAT_WORDS + FORMAT_VERSION);
     }
 
     /// Locks a folder and creates its missing parts. The caller has made sure that any content is a node's.
@@ -241,7 +233,6 @@ public final class DataFolder implements AutoCloseable {
     /// Has every later start need the files of so many shards. Durable when the call returns.
     public synchronized void needsShards(int count) throws IOException {
         if (count > shardCount()) writeShardCount(count);
-        if (count > 1) raise(SHARDS_VERSION);
     }
 
     private void writeShardCount(int count) throws IOException {
@@ -262,8 +253,7 @@ public final class DataFolder implements AutoCloseable {
     /// @throws UnusableStoreException if the files of a shard that the node needs are missing
     public void requireShards() throws IOException, UnusableStoreException {
         List<Path> parts = new ArrayList<>();
-        if (List.of(FORMAT_WORDS + SHARDS_VERSION, FORMAT_WORDS + CAPACITY_VERSION, FORMAT_WORDS + NEWEST_VERSION)
-                .contains(String.valueOf(format()))) parts.add(folder.resolve(SHARD_COUNT));
+if (requireKnownFormat() >= SHARDS_VERSION) parts.add(folder.resolve(SHARD_COUNT));
         for (int shard = shardCount() - 1; shard > 0; shard--)
             parts.addAll(List.of(log(shard), rows(shard), rows(shard).resolve(SHARD_MARK)));
         for (Path part : parts) {
@@ -305,7 +295,7 @@ public final class DataFolder implements AutoCloseable {
             for (Path path : paths) names.add(path.getFileName().toString());
         }
         if (names.contains(FORMAT)) return;
-        names.removeAll(List.of(FolderLock.NAME, NEW_FORMAT)); // left by a first start that crashed
+        names.removeAll(List.of(FolderLock.NAME, NEW_FORMAT, SHARD_COUNT, SHARD_COUNT + ".new")); // left by a first start that crashed
         names.remove("lost+found"); // the root of a file system
         names.removeIf(name -> name.startsWith(NativeFolder.PREFIX));
         if (names.isEmpty()) return;
@@ -318,9 +308,10 @@ public final class DataFolder implements AutoCloseable {
             throw new UnusableStoreException("the recovery of data folder " + folder
                     + " was interrupted: run `quorate recover " + folder + "` again");
         }
-        @Nullable String format = format();
-        if (format == null) writeFormat(FORMAT_VERSION);
-        else refuseUnknown(format);
+        int version = format() == null ? 0 : requireKnownFormat();
+        // A folder that has lost its file SHARDS must not pass for one with a single shard.
+        boolean isDamaged = version >= SHARDS_VERSION && Files.notExists(folder.resolve(SHARD_COUNT));
+        if (version < FORMAT_VERSION && !isDamaged) markCurrent();
         Files.createDirectories(log());
         Files.createDirectories(rows());
         sync(folder);
@@ -334,7 +325,8 @@ public final class DataFolder implements AutoCloseable {
         }
     }
 
-    private void refuseUnknown(String format) throws UnusableStoreException {
+    private int requireKnownFormat() throws IOException, UnusableStoreException {
+String format = String.valueOf(format());
         Path file = folder.resolve(FORMAT);
         int version;
         try {
@@ -347,57 +339,13 @@ public final class DataFolder implements AutoCloseable {
                             + " give another folder with --data",
                     e);
         }
-        if (version < FORMAT_VERSION || version > NEWEST_VERSION) {
+        if (version < OLDEST_VERSION || version > FORMAT_VERSION) {
             throw new UnusableStoreException(file + " says format " + version + ", and this program knows "
-                    + FORMAT_VERSION + " to " + NEWEST_VERSION
+                    + OLDEST_VERSION + " to " + FORMAT_VERSION
                     + ": start the version of Quorate that wrote the folder"
-                    + (version > NEWEST_VERSION ? ", or a later one" : ", or give another folder with --data"));
-        }
-    }
-
-    /// Keeps programs that know no streams from opening the folder. Durable when the call returns.
-    public void changesStreams() throws IOException {
-        raise(STREAMS_VERSION);
-    }
-
-    /// Keeps programs that know no times of arrival from opening the folder. Durable when the call returns.
-    public void stampsArrivals() throws IOException {
-        raise(ARRIVALS_VERSION);
-    }
-
-    /// Keeps programs that know no locks and no `ONCE` from opening the folder. Durable when the call returns.
-    public void keepsRows() throws IOException {
-        raise(KEPT_ROWS_VERSION);
-    }
-
-    /// Keeps programs that know no eras of time and no `commit-wait` from
-    /// opening the folder. Durable when the call returns.
-    public void needsNewestFormat() throws IOException {
-        raise(ERAS_VERSION);
-    }
-
-    /// Keeps programs that know no `max-bytes` from opening the folder. Durable when the call returns.
-    public synchronized void boundsTables() throws IOException {
-        if (Files.notExists(folder.resolve(SHARD_COUNT))) writeShardCount(1);
-        raise(CAPACITY_VERSION);
-    }
-
-    /// Keeps programs that know no change feeds from opening the folder. Durable when the call returns.
-    public synchronized void keepsFeeds() throws IOException {
-        boundsTables();
-        raise(NEWEST_VERSION);
-    }
-
-    private synchronized void raise(int version) throws IOException {
-        String format = format();
-        for (int known = version; known <= NEWEST_VERSION; known++) {
-            if ((FORMAT_WORDS + known).equals(format)) return;
-        }
-        writeFormat(version);
-    }
-
-    private void writeFormat(int version) throws IOException {
-        writeFormat(FORMAT_WORDS + version);
+                    + (version > FORMAT_VERSION ? ", or a later one" : ", or give another folder with --data"));
+}
+return version;
     }
 
     /// Writes the file FORMAT atomically: after a crash the folder must still be recognized as Quorate's.

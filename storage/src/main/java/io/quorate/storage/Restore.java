@@ -61,7 +61,7 @@ public final class Restore {
             if (extras.functions().length > 0)
                 BackupFiles.write(target.resolve(DataFolder.FUNCTIONS), extras.functions());
             if (extras.users().length > 0) BackupFiles.write(target.resolve(DataFolder.ACCOUNTS), extras.users());
-            complete(target, true);
+            complete(target);
         } catch (IOException | UnusableStoreException failure) {
             undo(target, failure);
             throw failure;
@@ -81,13 +81,10 @@ public final class Restore {
     }
 
     /// Makes a folder with all rows and files that of a node.
-    private static void complete(Path target, boolean needsNewestFormat) throws IOException, UnusableStoreException {
+    private static void complete(Path target) throws IOException, UnusableStoreException {
         OriginFile.draw(target);
         BackupFiles.syncFolder(target);
-        try (DataFolder folder = DataFolder.take(target)) {
-            folder.keepsRows(); // a backup does not say which forms of rows it has
-            if (needsNewestFormat) folder.needsNewestFormat();
-        }
+        DataFolder.take(target).close();
     }
 
     private static void undo(Path target, Exception failure) {
@@ -136,7 +133,7 @@ public final class Restore {
             requireWhole(rows, manifest);
             BackupFiles.syncFolder(rows);
             for (BackupManifest.File extra : manifest.extras()) copy(backup, extra, target);
-            complete(target, manifest.isRewound());
+            complete(target);
         } catch (IOException | UnusableStoreException failure) {
             undo(target, failure);
             throw failure;

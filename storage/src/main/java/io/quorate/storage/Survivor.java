@@ -118,7 +118,7 @@ public final class Survivor {
                 shards.stream().mapToLong(SurvivorRows::newestTime).max().orElseThrow();
         long time = nextEra(old, newestTime);
         List<String> lines = forecast(old, member, newestTime);
-        if (old.level() >= FeatureLevel.TRANSACTIONS) lines.addAll(doubts(SurvivorRows.inDoubt(shards)));
+        lines.addAll(doubts(SurvivorRows.inDoubt(shards)));
         if (!consent.test(lines)) return OptionalLong.empty();
 
         var random = new SecureRandom();
@@ -137,7 +137,7 @@ public final class Survivor {
         afterStep.run();
         var founder = new ProcessId(new NodeId(random.nextLong(1, Long.MAX_VALUE)), 1);
         Metadata first = old.refounded(
-                clusterId, new Newcomer(founder, member.description().at(FeatureLevel.NEWEST)));
+                clusterId, new Newcomer(founder, member.description().at(FeatureLevel.CURRENT)));
         for (SurvivorRows each : shards.reversed()) {
             each.refound(inEra(first, time), founder.node());
             afterStep.run();

@@ -1,5 +1,7 @@
 package io.quorate.storage;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,7 +22,7 @@ class DataFolderTest {
             assertThat(opened.rows()).isEmptyDirectory();
             assertThat(opened.freeBytes()).isPositive();
         }
-        assertThat(folder.resolve("FORMAT")).hasContent("quorate data 3");
+        assertThat(folder.resolve("FORMAT")).hasContent("quorate data 10");
     }
 
     @Test
@@ -44,10 +46,11 @@ class DataFolderTest {
     void aFirstStartThatWasCutDownIsNoObstacle() throws Exception {
         Files.writeString(temp.resolve("LOCK"), "123\n");
         Files.writeString(temp.resolve("FORMAT.new"), "quor");
+Files.writeString(temp.resolve("SHARDS"), "1\n");
 
         DataFolder.open(temp).close();
 
-        assertThat(temp.resolve("FORMAT")).hasContent("quorate data 3");
+        assertThat(temp.resolve("FORMAT")).hasContent("quorate data 10");
     }
 
     @Test
@@ -58,50 +61,28 @@ class DataFolderTest {
         DataFolder.open(temp).close();
     }
 
-    @Test
-    void aFolderWithStreamsSaysSo() throws Exception {
-        try (DataFolder folder = DataFolder.open(temp)) {
-            folder.changesStreams();
-            folder.changesStreams();
-        }
-        assertThat(temp.resolve("FORMAT")).hasContent("quorate data 4");
-        DataFolder.open(temp).close();
-        assertThat(temp.resolve("FORMAT")).hasContent("quorate data 4");
-    }
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4, 5, 6, 7})
+    void anOldFolderGetsTheCurrentFormatAndItsNumberOfShards(int format) throws Exception {
+        Files.writeString(temp.resolve("FORMAT"), "quorate data " + format + "\n");
 
-    @Test
-    void aFolderWithArrivalsSaysSoWhateverFollows() throws Exception {
         try (DataFolder folder = DataFolder.open(temp)) {
-            folder.stampsArrivals();
-            folder.changesStreams();
-        }
-        DataFolder.open(temp).close();
-        assertThat(temp.resolve("FORMAT")).hasContent("quorate data 5");
-    }
-
-    @Test
-    void aFolderWithLocksOrTokensSaysSoWhateverFollows() throws Exception {
-        try (DataFolder folder = DataFolder.open(temp)) {
-            folder.keepsRows();
-            folder.stampsArrivals();
-            folder.changesStreams();
-        }
-        DataFolder.open(temp).close();
-        assertThat(temp.resolve("FORMAT")).hasContent("quorate data 6");
-    }
-
-    @Test
-    void aFolderWithOneShardStaysAtItsOlderFormat() throws Exception {
-        try (DataFolder folder = DataFolder.open(temp)) {
-            folder.needsShards(1);
-            assertThat(temp.resolve("FORMAT")).hasContent("quorate data 3");
-            folder.needsNewestFormat();
-            assertThat(folder.shardCount()).isEqualTo(1);
+            folder.requireShards();
             assertThat(folder.log(0)).isEqualTo(folder.log());
-            assertThat(folder.rows(0)).isEqualTo(folder.rows());
         }
-        assertThat(temp.resolve("FORMAT")).hasContent("quorate data 7");
-        assertThat(temp.resolve("SHARDS")).doesNotExist();
+        assertThat(temp.resolve("FORMAT")).hasContent("quorate data 10");
+        assertThat(temp.resolve("SHARDS")).hasContent("1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, 9, 10})
+    void aLostNumberOfShardsIsNotMadeUp(int format) throws Exception {
+        Files.writeString(temp.resolve("FORMAT"), "quorate data " + format + "\n");
+
+        try (DataFolder folder = DataFolder.open(temp)) {
+            assertThatThrownBy(folder::requireShards).hasMessageContaining("SHARDS is missing");
+        }
+        assertThat(temp.resolve("FORMAT")).hasContent("quorate data " + format);
     }
 
     @Test
@@ -109,13 +90,12 @@ class DataFolderTest {
         try (DataFolder folder = DataFolder.open(temp)) {
             folder.needsShards(3);
             folder.needsShards(2);
-            folder.needsNewestFormat();
         }
         try (DataFolder folder = DataFolder.open(temp)) {
             folder.requireShards();
             assertThat(folder.shardCount()).isEqualTo(3);
         }
-        assertThat(temp.resolve("FORMAT")).hasContent("quorate data 8");
+        assertThat(temp.resolve("FORMAT")).hasContent("quorate data 10");
         assertThat(temp.resolve("shards/2/log")).isEmptyDirectory();
         assertThat(temp.resolve("shards/2/rows")).isDirectory();
     }

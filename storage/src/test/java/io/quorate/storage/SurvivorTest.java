@@ -128,7 +128,7 @@ class SurvivorTest {
     private Path sharded(String name, int shardCount) throws IOException, UnusableStoreException {
         Path folder = temporary.resolve(name);
         var self = new NodeId(1);
-        var description = new Description("n1", List.of("n1:7000"), "", 1).at(FeatureLevel.SHARDS);
+        var description = new Description("n1", List.of("n1:7000"), "", 1).at(FeatureLevel.PREVIOUS);
         var founder = new Newcomer(new ProcessId(self, 1), description.running(2));
         Metadata metadata = Founding.metadata(
                 Founding.formed(77, new Partitioning(4), List.of(founder), Preset.STRONG.table("default")));
@@ -145,7 +145,7 @@ class SurvivorTest {
     }
 
     private static void assertEachShardHasItsPartitions(Path folder) throws IOException, UnusableStoreException {
-        assertThat(folder.resolve("FORMAT")).hasContent("quorate data 8");
+        assertThat(folder.resolve("FORMAT")).hasContent("quorate data 10");
         try (DataFolder data = DataFolder.open(folder);
                 var first = new WaitingStore(data.rows(0));
                 var second = new WaitingStore(data.rows(1))) {

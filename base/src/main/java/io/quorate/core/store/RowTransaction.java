@@ -51,9 +51,6 @@ abstract sealed class RowTransaction permits Transaction {
     /// The head that was found last: most commands read a head, and then again as they replace it.
     private @Nullable Version lastHead;
 
-    /// A bit for each [RowForm] among the writes.
-    private int forms;
-
     /// Null while no row of the partition is held.
     @Nullable
     RowGate gate;
@@ -494,7 +491,6 @@ abstract sealed class RowTransaction permits Transaction {
     /// @return the value that this transaction had written there before; null if there is none
     public final byte @Nullable [] putRow(RowKey row, byte[] value) {
         byte[] former = writes().put(row, value);
-        if (KeptRows.isKept(row)) uses(RowForm.KEPT);
         return former == null || OrderedStore.isAbsent(former) ? null : former;
     }
 
@@ -581,21 +577,6 @@ abstract sealed class RowTransaction permits Transaction {
     /// Discards all writes, because the transaction is refused.
     public void refuse() {
         writes = null;
-        forms = 0;
-    }
-
-    /// True if the transaction has written a row of any [RowForm].
-    public final boolean hasForms() {
-        return forms != 0;
-    }
-
-    /// True if the transaction has written a row of one form.
-    public final boolean has(RowForm form) {
-        return (forms & form.bit()) != 0;
-    }
-
-    final void uses(RowForm form) {
-        forms |= form.bit();
     }
 
     /// Number of keys, including expired keys that are not yet deleted.

@@ -167,9 +167,7 @@ public final class Transaction extends RowTransaction {
 
     /// The arrival of what this transaction writes to a key: its hybrid time, or [Head#NO_ARRIVAL].
     public long arrivalAt(Key key) {
-        if (!stamped.test(key)) return Head.NO_ARRIVAL;
-        uses(RowForm.ARRIVAL);
-        return time();
+        return stamped.test(key) ? time() : Head.NO_ARRIVAL;
     }
 
     /// The events that are wanted.
@@ -366,8 +364,6 @@ public final class Transaction extends RowTransaction {
         noteForFeed(key, former, FeedNotes.Cause.COMMAND);
         if (former == null && ordered != null) writes().countOrder(key.head(), ordered);
         writes().putHead(key, former, head);
-        if (head.type() == Head.STREAM) uses(RowForm.STREAM);
-        else if (head.hasTimes()) uses(RowForm.FIELD_TIMES);
     }
 
     /// Keeps the counts of the key's database.

@@ -1,7 +1,5 @@
 package io.quorate.core.table;
 
-import io.quorate.core.identity.FeatureLevel;
-import io.quorate.core.identity.Versioned;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
@@ -22,8 +20,7 @@ import java.util.Optional;
 /// @param durability the state in which a replica counts as having a write
 /// @param placement placement class of the table's partitions
 public record Table(
-        String name, Replication replication, Durability durability, PlacementClass placement, Spread spread)
-        implements Versioned {
+        String name, Replication replication, Durability durability, PlacementClass placement, Spread spread) {
     /// In the place of `ack`: the table has no leaders.
     private static final String QUORUM = "QUORUM";
 
@@ -187,25 +184,6 @@ public record Table(
     }
 
     // ---- Encoding ----
-
-    @Override
-    public int levelNeeded() {
-        if (!changes().isOff()) return FeatureLevel.FEEDS;
-        if (!capacity().equals(Capacity.UNBOUNDED)) return FeatureLevel.CAPACITY;
-        if (!placement.regions().equals(Regions.NONE)) return FeatureLevel.REGIONS;
-        if (placement.isRanged() || !spread.equals(Spread.USUAL)) return FeatureLevel.MOVES;
-        if (!commitWait().isOff()) return FeatureLevel.TRANSACTIONS;
-        if (quorum().isEmpty() && !once().equals(OnceTime.USUAL)) return FeatureLevel.KEPT_ROWS;
-        if (quorum().isEmpty() && read() == ReadLevel.CAUSAL) return FeatureLevel.SESSIONS;
-        return Math.max(quorum().isPresent() ? FeatureLevel.LEADERLESS : FeatureLevel.FIRST, levelNeeded(placement));
-    }
-
-    /// The [FeatureLevel] that a program needs to read a placement class.
-    public static int levelNeeded(PlacementClass placement) {
-        if (!placement.regions().equals(Regions.NONE)) return FeatureLevel.REGIONS;
-        if (placement.isRanged()) return FeatureLevel.MOVES;
-        return placement.isWhole() ? FeatureLevel.ONE_PARTITION : FeatureLevel.FIRST;
-    }
 
     /// Appends the encoded table to a sink.
     public void encode(ByteSink sink) {

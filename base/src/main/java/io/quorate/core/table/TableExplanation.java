@@ -89,7 +89,6 @@ public final class TableExplanation {
     }
 
     private String transactions() {
-        if (!setting.hasTransactions()) return "the keys of a request must lie in one, until `quorate upgrade finish`.";
         String own = "a request over several is atomic, and synced on majorities";
         boolean mayLose = isLeaderEnough() || !isSynced();
         boolean readsCopies = table.read() != ReadLevel.LINEARIZABLE;

@@ -13,14 +13,12 @@ import java.util.stream.IntStream;
 /// @param isCluster true if there can be further replicas
 /// @param memberCount number of members, at least 1
 /// @param zoneCount number of zones of the members, at least 1
-/// @param hasTransactions true if a request may have keys of several partitions
 /// @param regions the sizes of the members' regions, by name; the empty name stands for members without one
 /// @param pipelineOrder the order of a connection's requests
 public record TableSetting(
         boolean isCluster,
         int memberCount,
         int zoneCount,
-        boolean hasTransactions,
         SortedMap<String, Size> regions,
         PipelineOrder pipelineOrder) {
     /// A single node.
@@ -60,28 +58,18 @@ public record TableSetting(
     }
 
     /// A setting with the order of a new cluster.
-    public TableSetting(
-            boolean isCluster,
-            int memberCount,
-            int zoneCount,
-            boolean hasTransactions,
-            SortedMap<String, Size> regions) {
-        this(isCluster, memberCount, zoneCount, hasTransactions, regions, PipelineOrder.CONNECTION);
+    public TableSetting(boolean isCluster, int memberCount, int zoneCount, SortedMap<String, Size> regions) {
+        this(isCluster, memberCount, zoneCount, regions, PipelineOrder.CONNECTION);
     }
 
     /// A setting without regions.
-    public TableSetting(boolean isCluster, int memberCount, int zoneCount, boolean hasTransactions) {
-        this(isCluster, memberCount, zoneCount, hasTransactions, Collections.emptySortedMap());
-    }
-
-    /// The setting of a new cluster, or of a single node.
     public TableSetting(boolean isCluster, int memberCount, int zoneCount) {
-        this(isCluster, memberCount, zoneCount, isCluster);
+        this(isCluster, memberCount, zoneCount, Collections.emptySortedMap());
     }
 
     /// The same setting with another order.
     public TableSetting with(PipelineOrder order) {
-        return new TableSetting(isCluster, memberCount, zoneCount, hasTransactions, regions, order);
+        return new TableSetting(isCluster, memberCount, zoneCount, regions, order);
     }
 
     /// Number of copies that a placement class asks for and the members can hold.

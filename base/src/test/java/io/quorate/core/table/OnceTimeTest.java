@@ -3,7 +3,6 @@ package io.quorate.core.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.List;
@@ -35,7 +34,6 @@ class OnceTimeTest {
         assertThat(table.once().millis()).isEqualTo(millis);
         assertThat(TableOptions.of(table)).contains("once=" + shown);
         assertThat(Table.decode(new ByteSource(encoded(table)))).isEqualTo(table);
-        assertThat(table.levelNeeded()).isEqualTo(FeatureLevel.KEPT_ROWS);
     }
 
     @ParameterizedTest
@@ -46,10 +44,9 @@ class OnceTimeTest {
     }
 
     @Test
-    void olderProgramsCanReadATableWithTheUsualTime() {
+    void theUsualTimeIsNotEncoded() {
         Table table = TableOptions.created("t", List.of("once=60m"));
         assertThat(table).isEqualTo(TableOptions.created("t", List.of()));
-        assertThat(table.levelNeeded()).isEqualTo(FeatureLevel.FIRST);
         assertThat(encoded(table)).doesNotContain('/');
     }
 

@@ -3,7 +3,6 @@ package io.quorate.core.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.List;
@@ -19,7 +18,6 @@ class RegionsTest {
             true,
             5,
             4,
-            true,
             new TreeMap<>(Map.of(
                     "eu",
                     new TableSetting.Size(3, 2),
@@ -44,7 +42,6 @@ class RegionsTest {
         Table table = created(line);
         SETTING.check(table.placement());
         assertThat(TableOptions.created("t", TableOptions.of(table))).isEqualTo(table);
-        assertThat(table.levelNeeded()).isEqualTo(FeatureLevel.REGIONS);
         var sink = new ByteSink(16);
         Table.encode(table.placement(), sink);
         assertThat(Table.decodePlacement(new ByteSource(sink.toByteArray()))).isEqualTo(table.placement());

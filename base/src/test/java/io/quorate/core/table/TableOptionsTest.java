@@ -3,7 +3,6 @@ package io.quorate.core.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.core.identity.FeatureLevel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,10 +43,9 @@ class TableOptionsTest {
     }
 
     @Test
-    void causalReadsGoWithAnyAckAndNeedNodesThatKnowSessions() {
+    void causalReadsGoWithAnyAck() {
         assertThat(created("read=causal")).isEqualTo(created("AS causal")).isEqualTo(Preset.CAUSAL.table("t"));
         assertThat(created("AS causal ack=leader").read()).isEqualTo(ReadLevel.CAUSAL);
-        assertThat(created("AS causal").levelNeeded()).isEqualTo(FeatureLevel.SESSIONS);
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.quorate.core.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
@@ -28,7 +27,6 @@ class TableTest {
         var sink = new ByteSink(16);
         table.encode(sink);
         assertThat(Table.decode(new ByteSource(sink.toByteArray()))).isEqualTo(table);
-        assertThat(table.levelNeeded()).isEqualTo(FeatureLevel.ONE_PARTITION);
     }
 
     @Test

@@ -51,7 +51,7 @@ class HostNamesTest {
         var status = run("status", "--host", "n2.test", "--port", "" + port, "--admin-port", "" + admin);
         assertThat(status.awaitEnd()).as(status::output).isZero();
         assertThat(status.output())
-                .contains("program of n1: commit " + Build.commit() + ", feature level " + FeatureLevel.NEWEST);
+                .contains("program of n1: commit " + Build.commit() + ", feature level " + FeatureLevel.CURRENT);
     }
 
     private void name(String second) throws IOException {

@@ -1,5 +1,6 @@
 package io.quorate.cli.released;
 
+import io.quorate.core.identity.FeatureLevel;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,38 +16,30 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/// Programs and data of earlier releases, from `src/test/resources/released`.
+/// The program of the last release, and the data of all releases, from `src/test/resources/released`.
 final class Released {
-    /// The feature level of the newest release.
-    static final int NEWEST = 15;
-
     private static final String JAR = ".jar";
 
     private Released() {}
 
-    /// The feature levels of the available programs: the newest that each one supports.
-    static List<Integer> levels() {
-        return List.of(0, 3, 10, NEWEST);
-    }
-
-    /// The jars of a program, without its libraries.
-    static List<Path> jars(int level) throws IOException {
-        try (Stream<Path> files = Files.list(folder("level-" + level))) {
+    /// The jars of the last release, without its libraries.
+    static List<Path> jars() throws IOException {
+        try (Stream<Path> files = Files.list(folder("level-" + FeatureLevel.PREVIOUS))) {
             return files.filter(file -> file.toString().endsWith(JAR)).sorted().toList();
         }
     }
 
-    /// Loads the classes of a program, beside those of the current one.
-    static URLClassLoader program(int level) throws IOException {
+    /// Loads the classes of the last release, beside those of the current one.
+    static URLClassLoader program() throws IOException {
         List<URL> urls = new ArrayList<>();
-        for (Path jar : jars(level)) urls.add(jar.toUri().toURL());
+        for (Path jar : jars()) urls.add(jar.toUri().toURL());
         return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
     }
 
-    /// The class path of a program, with the libraries of the current build.
-    static String classPath(int level) throws IOException {
+    /// The class path of the last release, with the libraries of the current build.
+    static String classPath() throws IOException {
         List<String> entries = new ArrayList<>();
-        for (Path jar : jars(level)) entries.add(jar.toString());
+        for (Path jar : jars()) entries.add(jar.toString());
         for (String entry : today().split(File.pathSeparator, -1)) if (isLibrary(entry)) entries.add(entry);
         return String.join(File.pathSeparator, entries);
     }

@@ -1,5 +1,7 @@
 package io.quorate.cli.released;
 
+import java.nio.charset.StandardCharsets;
+import io.quorate.core.identity.FeatureLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -116,7 +118,7 @@ class ReleasedDataTest {
     @Tag("faults")
     void aClustersFoldersAreOpenedUnderOtherAddresses(String format) throws Exception {
         Listing written = Released.unpack(format + "/cluster", folder);
-        try (var cluster = startCluster()) {
+        try (var cluster = startCluster(NODES, Released.today())) {
             compareAndWrite(cluster.port(0), written);
             for (int node = 0; node < NODES; node++) cluster.kill(node);
             for (int node = 0; node < NODES; node++) cluster.launch(node);
@@ -125,17 +127,69 @@ class ReleasedDataTest {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("formats")
+    @Tag("faults")
+    void aClusterIsOpenedWithOneMemberGone(String format) throws Exception {
+        Listing written = Released.unpack(format + "/cluster", folder);
+        try (var cluster = startCluster(NODES - 1, Released.today())) {
+            compareAndWrite(cluster.port(0), written);
+        }
+    }
+
+    /// The last release leaves the cluster at its old level. One member is gone, so a majority has to raise it.
+    @ParameterizedTest
+    @MethodSource("formats")
+    @Tag("faults")
+    void aClusterIsOpenedThoughItsMigrationIsKilled(String format) throws Exception {
+        Listing written = Released.unpack(format + "/cluster", folder);
+        try (var cluster = startCluster(NODES - 1, Released.classPath())) {
+            for (String part : List.of("LOCK", "rows", "HISTORY", "log")) {
+                for (int node = 0; node < NODES - 1; node++) cluster.kill(node);
+                String before = look(cluster.data(0).resolve(part));
+                launchToday(cluster);
+                awaitChange(cluster.data(0).resolve(part), before);
+            }
+            for (int node = 0; node < NODES - 1; node++) cluster.kill(node);
+            launchToday(cluster);
+            for (int node = 0; node < NODES - 1; node++) cluster.awaitReady(node);
+            compareAndWrite(cluster.port(1), written);
+        }
+    }
+
+    private static void launchToday(ClusterProcesses cluster) throws IOException {
+        for (int node = 0; node < cluster.size(); node++) {
+            cluster.use(node, Released.today());
+            cluster.launch(node);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("faults")
+    void theFirstUpgradedNodeRaisesAnOldClusterToTheLastReleaseAndMayGoBack() throws Exception {
+        Listing written = Released.unpack("format-3/cluster", folder);
+        try (var cluster = startCluster(NODES, Released.classPath())) {
+            for (String program : List.of(Released.today(), Released.classPath())) {
+                cluster.kill(0);
+                cluster.use(0, program);
+                cluster.launch(0);
+                cluster.awaitReady(0);
+                compare(cluster.port(0), written);
+            }
+            try (var client = new RespClient(cluster.port(1))) {
+                assertThat(client.ask("INFO")).asString().contains("cluster_feature_level:" + FeatureLevel.PREVIOUS);
+            }
+        }
+    }
+
     @Test
     @Tag("faults")
     void anUpgradedClusterSplitsItsPartitions() throws Exception {
         Listing written = Released.unpack("format-6/cluster", folder);
-        try (var cluster = startCluster();
+        try (var cluster = startCluster(NODES, Released.today());
                 var client = new RespClient(cluster.port(0))) {
             compare(cluster.port(0), written);
-            assertThat(client.ask("TABLE", "SPLIT", "default", "k")).asString().contains("upgrade finish");
-            assertThat(Lister.ask(client, "NODE", "UPGRADE", "FINISH"))
-                    .asString()
-                    .contains("is finished");
             for (int i = 0; i < 16; i++)
                 assertThat(Lister.ask(client, "TABLE", "SPLIT", "default", "k" + i))
                         .isEqualTo("OK");
@@ -146,28 +200,6 @@ class ReleasedDataTest {
             for (int node = 0; node < NODES; node++) cluster.launch(node);
             for (int node = 0; node < NODES; node++) cluster.awaitReady(node);
             compareAgain(cluster.port(NODES - 1), written);
-        }
-    }
-
-    @Test
-    @Tag("faults")
-    void tablesThatAreRefusedForTheirKeysDoNotRaiseAnUpgradedCluster() throws Exception {
-        Released.unpack("format-3/cluster", folder);
-        try (var cluster = startCluster();
-                var client = new RespClient(cluster.port(0))) {
-            Lister.ask(client, "SET", "quick:k", "v");
-            Lister.ask(client, "SELECT", "3");
-            Lister.ask(client, "SET", "taken:k", "v");
-            Lister.ask(client, "DBSIZE"); // waits until all partitions have leaders
-            assertThat(client.ask("TABLE", "CREATE", "taken", "read=causal"))
-                    .asString()
-                    .contains("has keys that begin with 'taken:'");
-            assertThat(client.ask("TABLE", "ALTER", "quick", "read=causal", "partition=one"))
-                    .asString()
-                    .contains("it has keys");
-            assertThat(client.ask("INFO")).asString().contains("quorate_cluster_feature_level:1");
-            assertThat(client.ask("TABLE", "CREATE", "free", "read=causal")).isEqualTo("OK");
-            assertThat(client.ask("INFO")).asString().contains("quorate_cluster_feature_level:3");
         }
     }
 
@@ -219,12 +251,12 @@ class ReleasedDataTest {
         }
     }
 
-    private ClusterProcesses startCluster() throws Exception {
-        List<ClusterProcesses.Site> sites = IntStream.range(0, NODES)
+    private ClusterProcesses startCluster(int count, String classPath) throws Exception {
+List<ClusterProcesses.Site> sites = IntStream.range(0, count)
                 .mapToObj(node ->
                         ClusterProcesses.Site.local(folder.resolve("data").resolve(ClusterProcesses.name(node))))
                 .toList();
-        return ClusterProcesses.start(sites, folder, ClusterProcesses.BRIEF);
+        return ClusterProcesses.start(sites, folder, ClusterProcesses.BRIEF, classPath);
     }
 
     private Path restored() throws IOException {
@@ -263,16 +295,20 @@ class ReleasedDataTest {
     private void killWhileItOpens(Path data, String part) throws IOException, InterruptedException {
         String before = look(data.resolve(part));
         try (var _ = start(data)) {
-            long began = System.nanoTime();
-            while (look(data.resolve(part)).equals(before)) {
-                if (System.nanoTime() - began > OPENED_WITHIN_NANOS) throw new IOException(part + " was not touched");
-                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-            }
+            awaitChange(data.resolve(part), before);
+        }
+    }
+
+    private static void awaitChange(Path part, String before) throws IOException, InterruptedException {
+        long began = System.nanoTime();
+        while (look(part).equals(before)) {
+            if (System.nanoTime() - began > OPENED_WITHIN_NANOS) throw new IOException(part + " was not touched");
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
     }
 
     private static String look(Path part) throws IOException {
-        if (!Files.isDirectory(part)) return Files.readString(part);
+        if (!Files.isDirectory(part)) return Files.exists(part) ? Files.readString(part, StandardCharsets.ISO_8859_1) : "";
         try (Stream<Path> files = Files.list(part)) {
             return files.sorted().toList().toString();
         }

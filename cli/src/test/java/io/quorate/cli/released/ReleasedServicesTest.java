@@ -2,7 +2,6 @@ package io.quorate.cli.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.identity.Versioned;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.RequestId;
 import io.quorate.core.rule.Rules;
@@ -58,7 +57,7 @@ class ReleasedServicesTest {
     void messagesAreReadByBoth(MessageKind kind, String codec) throws Exception {
         ClassLoader today = getClass().getClassLoader();
         int compared = 0;
-        try (URLClassLoader old = Released.program(Released.NEWEST)) {
+        try (URLClassLoader old = Released.program()) {
             for (WireMessage message : TRAFFIC) {
                 if (message.kind() != kind.code()) continue;
                 var body = new ByteSource(message.frame(), HEADER_BYTES, message.frame().length - HEADER_BYTES);
@@ -68,7 +67,6 @@ class ReleasedServicesTest {
                 }
                 byte[] here = body.getBytes(body.remaining());
                 Object sent = decode(today, codec, here);
-                if (sent instanceof Versioned versioned && versioned.levelNeeded() > Released.NEWEST) continue;
                 byte[] there = encode(old, codec, decode(old, codec, here));
                 // Newer fields follow at the end.
                 assertThat(here).as("%s", sent).startsWith(there);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Upgrades a cluster of an earlier release node by node, while clients work. The soak adds downgrades in between.
+/// Upgrades a cluster of the last release node by node, while clients work. The soak adds downgrades in between.
 @Execution(ExecutionMode.CONCURRENT)
 class RollingUpgradeTest {
     private static final int NODES = 3;
@@ -34,8 +34,6 @@ class RollingUpgradeTest {
     private static final int BULK = 100;
 
     private static final int BULK_BYTES = 100_000;
-    /// Enough keys for some to have old leaders.
-    private static final int SESSION_KEYS = 16;
 
     private static final long WHOLE_WITHIN_NANOS = TimeUnit.MINUTES.toNanos(2);
     private static final long POLL_MILLIS = 20;
@@ -46,52 +44,30 @@ class RollingUpgradeTest {
     private Path folder;
 
     @Test
-    @Tag("slow")
-    @Tag("faults")
-    void clientsWorkWhileTheNewestReleaseIsUpgraded() throws Exception {
-        upgrade(Released.NEWEST);
-    }
-
-    static List<Integer> olderLevels() {
-        return Released.levels().stream()
-                .filter(level -> level < Released.NEWEST)
-                .toList();
-    }
-
-    @ParameterizedTest
-    @MethodSource("olderLevels")
-    @Tag("faults")
-    void clientsWorkWhileAnOlderReleaseIsUpgradedAndTakenBack(int level) throws Exception {
-        upgrade(level);
-    }
-
-    @SuppressWarnings("try") // the workload is complete only once it is closed
-    private void upgrade(int level) throws Exception {
-        String old = Released.classPath(level);
+@Tag("slow")
+@Tag("faults")
+@SuppressWarnings("try") // the workload is complete only once it is closed
+    void clientsWorkWhileTheLastReleaseIsUpgraded() throws Exception {
+        String old = Released.classPath();
         List<ClusterProcesses.Site> sites = IntStream.range(0, NODES)
                 .mapToObj(node -> ClusterProcesses.Site.local(folder.resolve(ClusterProcesses.name(node))))
                 .toList();
         try (var cluster = ClusterProcesses.start(sites, folder, ClusterProcesses.BRIEF, old)) {
             var workload =
-                    ClusterWorkload.start(cluster, new SplittableRandom(level)).sparing();
+                    ClusterWorkload.start(cluster, new SplittableRandom(FeatureLevel.PREVIOUS)).sparing();
             try (workload) {
                 ask(cluster, 0, "TABLE", "CREATE", "quick", "AS", "fast");
                 var mixture = new Mixture(cluster);
                 mixture.check("old");
                 run(cluster, workload, 0, Released.today());
                 mixture.check("one new");
-                if (level < FeatureLevel.SESSIONS) checkSessions(cluster);
-                else mixture.checkServices("one new");
-                if (level >= FeatureLevel.MOVES) mixture.checkMoves("first");
+                 mixture.checkServices("one new");
+                mixture.checkMoves("first");
                 run(cluster, workload, 1, Released.today());
                 mixture.check("two new");
-                if (level >= FeatureLevel.MOVES) mixture.checkMoves("second");
-                if (Soak.isOn()) takeBack(cluster, workload, mixture, level);
-                if (level < FeatureLevel.TRANSACTIONS)
-                    assertThat(ask(cluster, 0, "MSET", "from", "1", "to", "2"))
-                            .asString()
-                            .contains("CROSSSLOT", "upgrade finish");
-                if (level < FeatureLevel.NEWEST) finishUpgrade(cluster, workload, Soak.isOn() ? NODES : 2);
+                mixture.checkMoves("second");
+                if (Soak.isOn()) takeBack(cluster, workload, mixture);
+                finishUpgrade(cluster, workload, Soak.isOn() ? NODES : 2);
                 if (!Soak.isOn()) mixture.check("new");
             }
             assertThat(workload.violations()).isEmpty();
@@ -99,12 +75,12 @@ class RollingUpgradeTest {
     }
 
     /// Downgrades a node, upgrades all, and replaces the second one by an old one.
-    private void takeBack(ClusterProcesses cluster, ClusterWorkload workload, Mixture mixture, int level)
+    private void takeBack(ClusterProcesses cluster, ClusterWorkload workload, Mixture mixture)
             throws Exception {
-        String old = Released.classPath(level);
+        String old = Released.classPath();
         run(cluster, workload, 0, old);
         mixture.check("one taken back");
-        if (level >= FeatureLevel.SESSIONS) mixture.checkServices("one taken back");
+        mixture.checkServices("one taken back");
         run(cluster, workload, 2, Released.today());
         run(cluster, workload, 0, Released.today());
         mixture.check("new");
@@ -147,21 +123,6 @@ class RollingUpgradeTest {
         while (ask(cluster, 0, "NODE", "REPORT").toString().contains("an upgrade is not finished") != isExpected) {
             if (System.nanoTime() - began > WHOLE_WITHIN_NANOS) throw new IOException(cluster.output());
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-        }
-    }
-
-    /// The first node is new. Its tokens have the writes that old leaders answer, and causal reads are refused.
-    private static void checkSessions(ClusterProcesses cluster) throws IOException {
-        try (var client = new RespClient(cluster.port(0))) {
-            for (int number = 0; number < SESSION_KEYS; number++) {
-                Object empty = client.ask("SESSION", "RESET");
-                Lister.ask(client, "SET", "session:" + number, "v");
-                String token = (String) Objects.requireNonNull(client.ask("SESSION"));
-                assertThat(token).isNotEqualTo(empty);
-                assertThat(client.ask("AFTER", token, "GET", "session:" + number))
-                        .asString()
-                        .contains("TRYAGAIN the cluster has no causal reads");
-            }
         }
     }
 

@@ -30,26 +30,11 @@ public interface Caller {
         return true;
     }
 
-    /// The reason why only database 0 can be used now; empty if all can.
-    default Optional<String> whyOneDatabase() {
-        return Optional.empty();
-    }
-
-    /// The reason why no streams can be created now; empty if they can.
-    default Optional<String> whyNoStreams() {
-        return Optional.empty();
-    }
-
     /// The reason why the arrivals of a table's rows cannot be read now; empty if they can.
     ///
     /// @param table not `default`
     /// @param partition the partition in which they are to be read
     default Optional<String> whyNoArrivals(String table, int partition) {
-        return Optional.empty();
-    }
-
-    /// The reason why no field of a hash can get a deadline now; empty if it can.
-    default Optional<String> whyNoFieldTimes() {
         return Optional.empty();
     }
 }

@@ -29,7 +29,7 @@ public final class Databases {
         @Override
         public Reply execute(Execution execution) {
             int database = number(execution, 1, limits);
-            if (database != 0) requireOthers(execution.caller(), "SELECT is");
+            if (database != 0) refuseInClusterMode(execution.caller(), "SELECT is");
             execution.select(database);
             return Reply.OK;
         }
@@ -38,13 +38,6 @@ public final class Databases {
     /// Refuses a command that needs another database than 0 if its sender has none.
     ///
     /// @param what the beginning of Redis's refusal
-    public static void requireOthers(Caller caller, String what) {
-        refuseInClusterMode(caller, what);
-        Refusal.ifPresent(caller.whyOneDatabase());
-    }
-
-    /// The part of [#requireOthers] that precedes the check of the arguments, as in Redis. The rest may raise the
-    /// cluster's feature level, and so follows that check.
     public static void refuseInClusterMode(Caller caller, String what) {
         if (caller.seesCluster()) throw new Refusal("ERR " + what + " not allowed in cluster mode");
     }

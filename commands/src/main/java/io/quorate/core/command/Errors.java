@@ -6,7 +6,7 @@ import java.util.Locale;
 /// Error texts that several commands share, to the letter as in Redis 7.4.
 public final class Errors {
     /// The way out for a request whose keys lie apart; follows the words of Redis.
-    public static final String KEYS_TOGETHER = " (give the keys one {hash tag}, or run `quorate upgrade finish`)";
+    public static final String KEYS_TOGETHER = " (give the keys one {hash tag})";
 
     public static final String SYNTAX = "ERR syntax error";
     public static final String NOT_AN_INTEGER = "ERR value is not an integer or out of range";

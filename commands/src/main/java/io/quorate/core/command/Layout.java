@@ -62,10 +62,4 @@ public interface Layout {
     default List<Area> areasOfArrivals(String table) {
         return areas();
     }
-
-    /// True if all nodes know the current cursors of `SCAN`. During an upgrade a client may continue at an older node,
-    /// which takes every cursor for an exact place.
-    default boolean knowsCursors() {
-        return true;
-    }
 }

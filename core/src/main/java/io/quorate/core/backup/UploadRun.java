@@ -333,7 +333,7 @@ public final class UploadRun {
         return "no replica of " + part.area.name() + " was sent; "
                 + cluster.outage()
                         .map(why -> why + ". BACKUP with PARTIAL leaves out what cannot be read")
-                        .orElse("see quorate status: nodes of older releases send nothing");
+                        .orElse("see quorate status");
     }
 
     // ---- The end ----

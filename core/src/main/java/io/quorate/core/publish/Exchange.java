@@ -38,7 +38,6 @@ public final class Exchange {
     /// Joins the exchanges of the other nodes of a cluster.
     ///
     /// @param others all other shards of the cluster, at any time
-    /// @param areConfirming true once the cluster's feature level lets them confirm reports of subscriptions
     /// @param carriage makes the sender of messages to other nodes, given their receiver:
     ///     [io.quorate.core.node.host.Replicas#carry]
     public void join(
@@ -46,7 +45,6 @@ public final class Exchange {
             int shard,
             ShardEnv env,
             Supplier<? extends Collection<ShardId>> others,
-            BooleanSupplier areConfirming,
             NodeWatch watch,
             Function<PeerService, PeerChannel> carriage) {
         neighbours = new Neighbours(
@@ -54,7 +52,6 @@ public final class Exchange {
                 shard,
                 env,
                 others,
-                areConfirming,
                 watch,
                 carriage,
                 subscriptions,

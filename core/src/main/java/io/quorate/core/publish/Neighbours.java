@@ -62,7 +62,6 @@ final class Neighbours implements PeerService {
     private final ShardId shard;
     private final ShardEnv env;
     private final Supplier<? extends Collection<ShardId>> others;
-    private final BooleanSupplier areConfirming;
     private final NodeWatch watch;
     private final Subscriptions subscriptions;
     private final Own own;
@@ -105,7 +104,6 @@ final class Neighbours implements PeerService {
             int shard,
             ShardEnv env,
             Supplier<? extends Collection<ShardId>> others,
-            BooleanSupplier areConfirming,
             NodeWatch watch,
             Function<PeerService, PeerChannel> carriage,
             Subscriptions subscriptions,
@@ -115,7 +113,6 @@ final class Neighbours implements PeerService {
         this.shard = new ShardId(self.node(), shard);
         this.env = env;
         this.others = others;
-        this.areConfirming = areConfirming;
         this.watch = watch;
         this.subscriptions = subscriptions;
         this.own = own;
@@ -386,7 +383,7 @@ final class Neighbours implements PeerService {
 
     /// The other shards of this node need not confirm: they get each report before a reply leaves.
     private boolean confirms(ShardId other) {
-        return !other.isBeside(shard) && areConfirming.getAsBoolean();
+        return !other.isBeside(shard) ;
     }
 
     /// Runs a task once the other nodes count this shard's subscriptions as they are now, or are late.

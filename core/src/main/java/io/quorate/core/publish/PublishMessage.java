@@ -38,7 +38,7 @@ sealed interface PublishMessage {
     /// @param isFirst true if all earlier reports are void
     record Counted(long start, long number, boolean isFirst, List<Count> counts) implements PublishMessage {}
 
-    /// Says up to which report the sender counts the receiver's subscribers. From `FeatureLevel.ONE_REDIS` on.
+    /// Says up to which report the sender counts the receiver's subscribers.
     ///
     /// @param ofStart start of the process that has sent the report
     record Known(long start, long ofStart, long number) implements PublishMessage {}

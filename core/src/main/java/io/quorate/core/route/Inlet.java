@@ -1,7 +1,6 @@
 package io.quorate.core.route;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
@@ -75,11 +74,9 @@ final class Inlet {
         return !isClosed && !router.isLost(name.origin()) && !questions.isOverdue(router.nowNanos());
     }
 
-    /// See [io.quorate.core.shard.request.Client#isPresent]. An older program would not answer, and is not asked.
+    /// See [io.quorate.core.shard.request.Client#isPresent].
     boolean isPresent(long moment, Runnable then) {
-        boolean isAsked =
-                rules.hold(Rule.WAITER_IS_PRESENT) && router.level(name.origin().node()) >= FeatureLevel.PRESENCE;
-        return !isAsked || questions.isAnswered(moment, router.nowNanos(), then);
+        return !rules.hold(Rule.WAITER_IS_PRESENT) || questions.isAnswered(moment, router.nowNanos(), then);
     }
 
     private void askForPresence() {
@@ -90,7 +87,7 @@ final class Inlet {
     boolean takesBack(byte[] message) {
         if (!rules.hold(Rule.MESSAGE_RETURNS_WITH_REPLIES)) return false;
         boolean fits = outflow.bytes() + message.length <= Math.min(bytesMax(), config.messageBytesMax() / 2);
-        if (isClosed || !fits || router.level(name.origin().node()) < FeatureLevel.ONE_REDIS) return false;
+        if (isClosed || !fits) return false;
         outflow.say(Answer.published(message).encoded(), router.nowNanos());
         publishedNumber = outflow.lastNumber();
         return true;

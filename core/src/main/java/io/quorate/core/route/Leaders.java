@@ -1,7 +1,6 @@
 package io.quorate.core.route;
 
 import io.quorate.core.identity.Distances;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -65,11 +64,6 @@ public interface Leaders {
     /// True if a node is known to be down: nobody hears it.
     default boolean isLost(NodeId node) {
         return false;
-    }
-
-    /// The feature level of the program that another node runs.
-    default int level(NodeId node) {
-        return FeatureLevel.NEWEST;
     }
 
     /// See [io.quorate.core.shard.forwarding.RemoteLeaders#outage()].

@@ -44,11 +44,6 @@ public record MetadataLeaders(Supplier<Metadata> metadata, NodeId self, Node nod
     }
 
     @Override
-    public int level(NodeId other) {
-        return node.replicas().level(other);
-    }
-
-    @Override
     public Optional<Leadership> of(int partition) {
         PartitionId id = PartitionId.of(partition);
         if (id.isLeaderless()) return replicaOf(id);

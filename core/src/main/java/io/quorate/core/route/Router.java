@@ -1,7 +1,6 @@
 package io.quorate.core.route;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -252,11 +251,6 @@ public final class Router implements RemoteLeaders, PeerService {
     /// See [Leaders#seemsEnded].
     boolean seemsEnded(ProcessId process) {
         return leaders.seemsEnded(process);
-    }
-
-    /// See [Leaders#level].
-    int level(NodeId node) {
-        return node.equals(self.node()) ? FeatureLevel.NEWEST : leaders.level(node);
     }
 
     /// The display name of a node.

@@ -21,7 +21,6 @@ import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.Distances;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Node;
 import io.quorate.core.shard.Shard;
@@ -140,14 +139,7 @@ final class BulkCommands {
     }
 
     private Planning planning(byte[][] arguments) {
-        if (cluster != null && cluster.metadata().members().level() < FeatureLevel.BULK_READS) {
-            throw new Refusal("TRYAGAIN the cluster has no bulk reads until all its nodes run this version");
-        }
-        var planning = new Planning(arguments, shard.get().knownTables(), this::copies);
-        if (planning.needsCuts() && cluster != null && cluster.metadata().level() < FeatureLevel.TRANSACTIONS) {
-            throw new Refusal("ERR the cluster has no snapshots before `quorate upgrade finish`");
-        }
-        return planning;
+        return new Planning(arguments, shard.get().knownTables(), this::copies);
     }
 
     /// The nodes that have a partition and that this node hears, the leader first. Of several regions only the nearest.

@@ -9,7 +9,6 @@ import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
 import io.quorate.core.control.Placements;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -180,8 +179,7 @@ public final class ClusterLoads implements Distribution {
 
     private void balance() {
         env.scheduleTick(roundNanos, this::balance);
-        if (node.metadata().level() < FeatureLevel.MOVES
-                || node.controller().filter(self::equals).isEmpty()) return;
+        if (node.controller().filter(self::equals).isEmpty()) return;
         Optional<List<WatchedPrefix>> watched = Optional.of(planner.watched())
                 .filter(_ -> node.metadata().placements().policy().needsSamples());
         // No table has this name, so no hot keys are sent.

@@ -3,7 +3,6 @@ package io.quorate.core.runtime;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Placement;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.node.Node;
 import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.PrefixSet;
@@ -48,8 +47,6 @@ final class GatherRequest {
     }
 
     private Optional<Outcome> step(Metadata metadata) {
-        if (metadata.level() < FeatureLevel.GATHERING)
-            return failed("keys are gathered only after `quorate upgrade finish`");
         Placement placement = metadata.tables()
                 .find(table.name())
                 .filter(entry -> entry.table().placement().equals(table.placement()) && !entry.isRelocating())

@@ -1,6 +1,5 @@
 package io.quorate.core.runtime;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -108,7 +107,7 @@ final class LoadSurvey implements PeerService {
             BiConsumer<Map<ShardId, LoadReport>, Map<ShardId, UseReport>> then) {
         List<NodeId> nodes = node.metadata().members().present().stream()
                 .filter(other -> other.equals(self)
-                        || node.isAlive(other) && node.replicas().level(other) >= FeatureLevel.MOVES)
+                        || node.isAlive(other) )
                 .toList();
         List<ShardId> others = node.metadata().shards().of(nodes).stream()
                 .filter(other -> !other.equals(node.shard()))

@@ -45,6 +45,6 @@ final class MoveAlarms {
         String name = node.metadata().members().nameOf(node.shard().node());
         return "the snapshot of partition " + PartitionId.of(partition) + " for " + name
                 + " keeps starting again: check the disk and the link of " + name
-                + ", write less until it has caught up, or upgrade the nodes of an older release";
+                + ", or write less until it has caught up";
     }
 }

@@ -8,7 +8,6 @@ import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.LogRecord;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -165,12 +164,9 @@ public final class NodeRuntime {
                                 self,
                                 node.shard(),
                                 other -> node.distances().isLocal(other)
-                                        && node.replicas().level(other) >= FeatureLevel.READ_INDEXES,
+                                        ,
                                 () -> node.metadata().index()),
                         node.replicas()::carry);
-        node.tables()
-                .probeWith((table, then) -> PrefixScan.begin(
-                        router.open().orElseThrow(), map, node.metadata().level(), table, then));
 
         shard.shard()
                 .caches()
@@ -178,7 +174,7 @@ public final class NodeRuntime {
                         new Caches.Cluster(
                                 () -> peers,
                                 partition -> routing.leaders().of(partition).map(Leaders.Leadership::shard),
-                                map::level),
+                                map::runsCurrent),
                         node.replicas()::carry);
         shard.shard().idleTimes().join(self, () -> peers, node::isAlive, node.replicas()::carry);
 
@@ -198,7 +194,7 @@ public final class NodeRuntime {
                 ports.connectionCount().getAsLong(),
                 node.metadata().members().byId().keySet()));
         clocks = node.shard().isFirst()
-                ? new ClockSurvey(self, callbacks, node.membership(), node.replicas()::carry)
+                ? new ClockSurvey(self, env, node.membership(), node.replicas()::carry)
                 : null;
         node.tables()
                 .locateWith(
@@ -395,7 +391,7 @@ public final class NodeRuntime {
         }
     }
 
-    private final class Callbacks implements Router.Env, ClockSurvey.Env, ReplicatedPartition.Surroundings {
+    private final class Callbacks implements Router.Env, ReplicatedPartition.Surroundings {
         @Override
         public long monotonicNanos() {
             return env.monotonicNanos();
@@ -404,15 +400,6 @@ public final class NodeRuntime {
         @Override
         public void schedule(long delayNanos, Runnable task) {
             env.schedule(delayNanos, task);
-        }
-
-        @Override
-        public int level(NodeId other) {
-            return node.metadata()
-                    .members()
-                    .find(other)
-                    .map(member -> member.description().level())
-                    .orElse(FeatureLevel.FIRST);
         }
 
         @Override

@@ -5,7 +5,6 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Execution;
 import io.quorate.core.control.Member;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -103,13 +102,11 @@ public final class NodeServices {
                 node.shard().number(),
                 env,
                 peers,
-                () -> node.metadata().level() >= FeatureLevel.ONE_REDIS,
                 new Watch(node),
                 node.replicas()::carry);
         tracking.join(self, env, peers, node.replicas()::carry);
         spread.join(env, peers, node.replicas()::carry);
         spread.commitLibraries(node.libraries());
-        spread.allowQuestions(() -> shard().partitions().hasLevel(FeatureLevel.ONE_REDIS));
         cache.sent().searchWith((hashes, pause) -> spread.seek(hashes, scripts::adopt, pause));
         bulk.join(node);
     }

@@ -8,7 +8,6 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.PartitionId;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -69,7 +68,7 @@ final class OneServer implements WholeCluster {
 
     @Override
     public boolean hasOthers(Others which) {
-        return map.hasLevel(FeatureLevel.ONE_REDIS) && !firstShardsOf(which).isEmpty();
+        return !firstShardsOf(which).isEmpty();
     }
 
     @Override
@@ -90,7 +89,7 @@ final class OneServer implements WholeCluster {
 
     @Override
     public Optional<Redirections> redirections() {
-        return map.hasLevel(FeatureLevel.ONE_REDIS) ? Optional.ofNullable(redirections) : Optional.empty();
+        return Optional.ofNullable(redirections);
     }
 
     private List<ShardId> shardsOf(long client) {
@@ -117,11 +116,9 @@ final class OneServer implements WholeCluster {
         return others().filter(node::isAlive).toList();
     }
 
-    /// The other nodes that read the messages.
     private Stream<NodeId> others() {
         return node.metadata().members().byId().values().stream()
                 .filter(member -> !member.is(Member.State.REMOVED))
-                .filter(member -> member.description().level() >= FeatureLevel.ONE_SERVER)
                 .map(Member::id)
                 .filter(id -> !id.equals(self));
     }

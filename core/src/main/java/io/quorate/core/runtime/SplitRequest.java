@@ -4,7 +4,6 @@ import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Placement;
 import io.quorate.core.control.Spans;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.node.Node;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;
@@ -46,9 +45,7 @@ final class SplitRequest {
                 .find(table.name())
                 .filter(entry -> entry.table().placement().equals(table.placement()) && !entry.isRelocating())
                 .isPresent();
-        if (metadata.level() < FeatureLevel.MOVES) {
-            end(new Outcome.Refused("partitions split only after `quorate upgrade finish`"));
-        } else if (placement == null || !isSame) {
+        if (placement == null || !isSame) {
             end(new Outcome.Refused("table " + table.name()
                     + " is being altered, or was dropped: see TABLE LIST, and try again when it is open"));
         } else if (undivided(placement).isEmpty()) {

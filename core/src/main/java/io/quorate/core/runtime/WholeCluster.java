@@ -40,6 +40,6 @@ public interface WholeCluster {
     /// Lets this node's clients take the invalidations for those of other nodes. Called once, at the start.
     void receiveRedirected(Redirections.Receivers receivers);
 
-    /// Empty while the cluster's feature level is too low.
+    /// Empty before [#receiveRedirected].
     Optional<Redirections> redirections();
 }

@@ -12,13 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Changes a cluster's libraries of functions through the log of `system`.
 ///
-/// The log takes the libraries over from the nodes' files with its first change, which starts from the newest files of
-/// a majority. A node that was away then, and has a newer file, adds the libraries that the log lacks when it returns.
-/// That node may be the one whose data, or whose backup, has founded the cluster.
-///
-/// While a node may run a release without libraries in the log, a change spreads as that release expects.
+/// The log imports the libraries of a file `FUNCTIONS` that is ahead of it: that of a single node or a backup which has
+/// founded the cluster, or that of an older release. The first change starts from the newest file of a majority. A node
+/// that was away then, and has a newer file, adds the libraries that the log lacks when it returns.
 final class ClusterLibraries {
-    /// Pause before a node tries again to add its libraries.
+    /// Pause before a node tries again to add or to save its libraries.
     private static final long RETRY_NANOS = 1_000_000_000;
 
     private static final String CHECK = "check that a majority of the nodes is up and in reach of this one";
@@ -29,6 +27,7 @@ final class ClusterLibraries {
     private final ShardEnv env;
     private LibraryList known = LibraryList.NONE;
     private boolean isAdding;
+    private boolean isSaving;
 
     ClusterLibraries(Libraries libraries, ScriptSpread spread, LibraryRequests requests, ShardEnv env) {
         this.libraries = libraries;
@@ -41,22 +40,31 @@ final class ClusterLibraries {
     void follow(LibraryList list) {
         known = list;
         libraries.follow(list);
-        spread.beginAnnouncing();
+        saveSoon();
         if (isAdding || !isAhead(list)) return;
         isAdding = true;
         // After a restart the log is only behind: the plan, which is made from current metadata, then changes nothing.
         env.schedule(
                 0,
-                () -> requests.ask(
-                        new Attempts(_ -> Reply.OK),
+                () -> change(_ -> Reply.OK,
                         _ -> env.schedule(RETRY_NANOS, () -> {
                             isAdding = false;
                             follow(known);
                         })));
     }
 
+    /// Writes the libraries until the disk takes them: it may be full.
+    private void saveSoon() {
+        if (isSaving || libraries.save()) return;
+        isSaving = true;
+        env.schedule(RETRY_NANOS, () -> {
+            isSaving = false;
+            saveSoon();
+        });
+    }
+
     private boolean isAhead(LibraryList list) {
-        return list.isUsed() && libraries.version() > list.version();
+        return libraries.version() > list.version();
     }
 
     /// Changes the libraries.
@@ -79,22 +87,10 @@ final class ClusterLibraries {
         requests.ask(attempts, outcome -> {
             switch (outcome) {
                 case Outcome.Done _ -> then.accept(attempts.reply);
-                case Outcome.NotRaised _ -> changeFiles(edit, then);
                 case Outcome.Refused(String reason) -> then.accept(refusal(reason));
                 case Outcome.Uncertain(String reason) -> then.accept(uncertainty(reason));
             }
         });
-    }
-
-    private void changeFiles(Function<LibrarySet, Reply> edit, Consumer<Reply> then) {
-        if (libraries.areInLog()) { // another node has just raised the cluster
-            ask(edit, then);
-            return;
-        }
-        long before = libraries.version();
-        Reply reply = libraries.change(edit, env.wallMillis());
-        if (libraries.version() == before) then.accept(reply);
-        else spread.share(isMajority -> then.accept(isMajority ? reply : uncertainty("no majority has the change")));
     }
 
     private static Reply refusal(String reason) {

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A node's libraries of functions, with their version and their copy on the node's disk.
 ///
-/// A single node changes them itself. In a cluster they follow the log of `system` ([ClusterLibraries]) or, until that
-/// log has libraries, the node with the highest version ([ScriptSpread]). Versions only grow, in all three cases.
+/// A single node changes them itself. In a cluster they follow the log of `system` ([ClusterLibraries]).
+/// Versions only grow.
 public final class Libraries {
     private static final Reply UNSAVED = Reply.error("UNCERTAIN the functions are changed, but a restart may take that"
             + " back: they cannot be written to the disk, see the node's log");

@@ -28,11 +28,9 @@ final class ScriptCalls implements Calls {
     private static final Reply WRONG_ARITY = Reply.error("ERR Wrong number of args calling Redis command from script");
     private static final Reply NOT_ALLOWED = Reply.error("ERR This Redis command is not allowed from script");
     private static final Reply NOT_LOCAL =
-            Reply.error(NON_LOCAL + " (give the keys one {hash tag}, or use the plain port;"
-                    + " after an upgrade, run `quorate upgrade finish`)");
+            Reply.error(NON_LOCAL + " (give the keys one {hash tag}, or use the plain port)");
     private static final Reply ALL_KEYS =
-            Reply.error(NON_LOCAL + " (a command about all keys: send it alone, or use the plain port;"
-                    + " after an upgrade, run `quorate upgrade finish`)");
+            Reply.error(NON_LOCAL + " (a command about all keys: send it alone, or use the plain port)");
     private static final Reply READ_ONLY = Reply.error("ERR Write commands are not allowed from read-only scripts.");
 
     /// Commands of one run that `MONITOR` and eviction learn of: they are kept until the run has succeeded.

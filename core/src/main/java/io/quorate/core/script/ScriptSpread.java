@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 /// The command is answered when all nodes that can be reached have the script. A node that starts asks the others for
 /// theirs, and so does one that is asked for a script that it lacks.
 ///
-/// Libraries of functions spread in the same way until the log of `system` has them ([ClusterLibraries]). A node that
-/// has some also names their version once a second, so that a node that was away gets them.
+/// Libraries of functions are in the log of `system`. Until it has any, a node asks a majority for the newest file
+/// `FUNCTIONS` before it changes them ([ClusterLibraries]).
 ///
 /// `SCRIPT KILL` and `FUNCTION KILL` end a script on any node, and `FUNCTION STATS` asks all nodes, because clients do
 /// not know which one runs it. The scripts of `EVAL` do not spread: a shard that lacks one [asks][#seek] for it.
@@ -65,9 +65,6 @@ public final class ScriptSpread implements PeerService {
     /// Least time between two questions for all scripts.
     private static final long ASK_NANOS = 1_000_000_000;
 
-    /// Interval at which the version of the libraries is sent.
-    private static final long ANNOUNCE_NANOS = 1_000_000_000;
-
     /// The start number in all request ids: these messages carry none.
     private static final long NO_START = 0;
 
@@ -88,10 +85,6 @@ public final class ScriptSpread implements PeerService {
     private @Nullable PeerCalls<Reply> kills;
 
     private long askedNanos;
-    private boolean isAnnouncing;
-
-    /// True once all nodes answer questions for sources and for running scripts.
-    private BooleanSupplier mayAsk = () -> false;
 
     private long flushCount;
     private long flushedNanos;
@@ -123,18 +116,12 @@ public final class ScriptSpread implements PeerService {
         kills = new PeerCalls<>(NO_START, surroundings, WAIT_NANOS);
         askedNanos = surroundings.monotonicNanos() - ASK_NANOS;
         surroundings.schedule(ASK_NANOS, this::askFirst);
-        beginAnnouncing();
     }
 
     /// Has changes of libraries committed to the cluster's log. Called once, after [#join].
     public void commitLibraries(LibraryRequests requests) {
         clusterLibraries = new ClusterLibraries(libraries.get(), this, requests, Objects.requireNonNull(env));
         requests.onChange(clusterLibraries::follow);
-    }
-
-    /// Sets the condition under which other nodes are asked for sources and for running scripts.
-    public void allowQuestions(BooleanSupplier condition) {
-        mayAsk = condition;
     }
 
     /// The way to change the cluster's libraries; null on a single node.
@@ -178,7 +165,6 @@ public final class ScriptSpread implements PeerService {
     /// @param found receives each source once
     /// @param pause as for [SentScripts.Search#begin]
     public boolean seek(Set<String> hashes, Consumer<byte[]> found, Supplier<Runnable> pause) {
-        if (!mayAsk.getAsBoolean()) return false;
         List<String> asked = hashes.stream().limit(SOUGHT_MAX).toList();
         Set<String> lacking = new TreeSet<>(asked);
         long flushes = flushCount;
@@ -218,23 +204,13 @@ public final class ScriptSpread implements PeerService {
     /// @param reply makes the reply from a result of [FunctionCommands#running]
     Reply running(UnaryOperator<Reply> reply, boolean mayWait) {
         Reply here = FunctionCommands.running(longScript.get());
-        if (!here.equals(Reply.NULL) || !mayWait || !mayAsk.getAsBoolean()) return reply.apply(here);
+        if (!here.equals(Reply.NULL) || !mayWait ) return reply.apply(here);
         var answer = new Reply.Later();
         Consumer<Reply> each = there -> {
             if (!there.equals(Reply.NULL)) complete(answer, reply.apply(there));
         };
         order(orders, _ -> {}, RUNNING, each, _ -> complete(answer, reply.apply(here)));
         return answer.isComplete() ? reply.apply(here) : answer;
-    }
-
-    /// Brings this node's libraries to all nodes.
-    ///
-    /// @param then as for [#catchUpWithMajority]
-    void share(Consumer<Boolean> then) {
-        long version = libraries.get().version();
-        byte[] dump = libraries.get().dump();
-        beginAnnouncing();
-        orderMajority(sink -> putLibraries(sink, version, dump), LIBRARIES, then);
     }
 
     /// Gets the libraries of the other nodes that can be reached, if they are newer.
@@ -248,12 +224,9 @@ public final class ScriptSpread implements PeerService {
     ///
     /// @param then learns whether a majority of the nodes has answered
     void catchUpWithMajority(Consumer<Boolean> then) {
-        orderMajority(sink -> sink.putVarint(libraries.get().version()), VERSION, then);
-    }
-
-    private void orderMajority(Consumer<ByteSink> body, int kind, Consumer<Boolean> then) {
         if (!isMinority(silent)) silent.clear(); // the order needs some of them, and they may be back
-        order(orders, body, kind, _ -> {}, missing -> then.accept(isMinority(missing)));
+        long version = libraries.get().version();
+        order(orders, sink -> sink.putVarint(version), VERSION, _ -> {}, missing -> then.accept(isMinority(missing)));
     }
 
     private boolean isMinority(Set<ShardId> nodes) {
@@ -282,11 +255,6 @@ public final class ScriptSpread implements PeerService {
 
     private static void complete(Reply.Later answer, Reply reply) {
         if (!answer.isComplete()) answer.complete(reply);
-    }
-
-    private static void putLibraries(ByteSink sink, long version, byte[] dump) {
-        sink.putVarint(version);
-        sink.putBytes(dump);
     }
 
     private Reply order(Consumer<ByteSink> body, int kind, Reply reply, boolean mayWait) {
@@ -343,27 +311,13 @@ public final class ScriptSpread implements PeerService {
         for (ShardId node : others.get()) send(node, sink -> sink.putByte(WANTED));
     }
 
-    /// Starts the timer that names the version, and that saves libraries which the disk has refused.
-    void beginAnnouncing() {
-        if (env == null || isAnnouncing || libraries.get().version() == 0) return;
-        isAnnouncing = true;
-        env.scheduleTick(ANNOUNCE_NANOS, this::announce);
-    }
-
-    private void announce() {
-        if (env != null) env.scheduleTick(ANNOUNCE_NANOS, this::announce);
-        libraries.get().save(); // the disk may have been full
-        if (!libraries.get().areInLog()) others.get().forEach(this::sendVersion);
-    }
-
-    private void sendVersion(ShardId to) {
-        send(to, VERSION, 0, sink -> sink.putVarint(libraries.get().version()));
-    }
-
     private void sendLibraries(ShardId to) {
         Libraries mine = libraries.get();
         if (mine.areInLog()) return;
-        send(to, LIBRARIES, 0, sink -> putLibraries(sink, mine.version(), mine.dump()));
+        send(to, LIBRARIES, 0, sink -> {
+sink.putVarint(mine.version());
+sink.putBytes(mine.dump());
+});
     }
 
     // ---- What other nodes say ----
@@ -406,18 +360,14 @@ public final class ScriptSpread implements PeerService {
                 long number = message.getVarint();
                 long version = message.getVarint();
                 libraries.get().take(version, message.getBytes(message.remaining()));
-                beginAnnouncing();
                 take(from, number);
             }
             case VERSION -> {
                 long number = message.getVarint();
-                long its = message.getVarint();
-                if (its < libraries.get().version()) sendLibraries(from);
-                else if (its > libraries.get().version() && !libraries.get().areInLog()) sendVersion(from);
+                if (message.getVarint() < libraries.get().version()) sendLibraries(from);
                 take(from, number);
             }
             case WANTED -> {
-                if (libraries.get().version() > 0) sendLibraries(from);
                 for (Script script : new ArrayList<>(cache.loaded())) {
                     send(from, SCRIPT, 0, sink -> sink.putBytes(script.source()));
                 }

@@ -54,7 +54,7 @@ record Admission(Lifecycle lifecycle, Authorizer authorizer) {
                 && MultiState.isOpen(request.connection())
                 && !MultiState.runsAnywhere(command)) {
             return Reply.error("ERR '" + command.name() + "' names no key, and so cannot be part of a transaction over"
-                    + " keys that another node leads, until `quorate upgrade finish`");
+                    + " keys that another node leads");
         }
         return null;
     }

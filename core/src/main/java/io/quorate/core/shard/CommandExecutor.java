@@ -10,7 +10,6 @@ import io.quorate.core.command.PartObserver;
 import io.quorate.core.command.Prebuilt;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.shard.blocking.BlockingRequests;
 import io.quorate.core.shard.coordinator.SpanningRequests;
 import io.quorate.core.shard.env.ShardEnv;
@@ -116,7 +115,6 @@ final class CommandExecutor {
         RowSource source = request.source();
         if (source != null) return source.prebuilt();
         boolean mayWiden = shard.partitions().hasTransactions()
-                && shard.partitions().hasLevel(FeatureLevel.ONE_REDIS)
                 && !request.connection().seesCluster()
                 && !SpanningRequests.changesLock(request);
         return mayWiden ? request.state(ORDERS, Prebuilt::new) : null;
@@ -206,8 +204,6 @@ final class CommandExecutor {
             reply = outcome(request, execution, ended);
         } catch (Refusal refused) {
             reply = refused.reply();
-            boolean waits = features.firstUses.isWorthWaiting(reply) && !longScript.isOf(request.connection());
-            if (waits) return features.firstUses.awaitLevel(request);
         } catch (TooLargeException tooLarge) {
             Prebuilt orders = request.find(ORDERS);
             if (orders != null && orders.takeOrder() != null) {

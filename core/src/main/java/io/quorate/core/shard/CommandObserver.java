@@ -3,7 +3,6 @@ package io.quorate.core.shard;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.request.Connection;
-import io.quorate.core.store.RowForm;
 
 /// Receives each command that ran.
 @FunctionalInterface
@@ -14,11 +13,4 @@ public interface CommandObserver {
 
     /// Receives a command that a transaction or a script has run. The transaction or script follows.
     default void executedWithin(Command command, long nanos, boolean hasFailed) {}
-
-    /// Prepares the data folder for a form of rows that older programs would misread.
-    ///
-    /// @return false if such a row must not be written
-    default boolean prepareFor(RowForm form) {
-        return true;
-    }
 }

@@ -73,7 +73,6 @@ final class Features {
     final BulkRequests bulk;
     final SnapshotReads snapshots;
     final LeaderlessRequests leaderless;
-    final FirstUses firstUses;
     final RoomQueue room;
     final ReplyRoom replyRoom;
     final HotKeys hotKeys;
@@ -124,12 +123,10 @@ final class Features {
                 blocking,
                 commitWait,
                 longScript,
-                forwarding,
-                observer::prepareFor);
+                forwarding);
         bulk = new BulkRequests(shard.partitions(), new Pace(shard.env()::monotonicNanos), shard.rules());
         snapshots = new SnapshotReads(shard, storage.memory().readBytesMax());
         watermarks = new Watermarks(shard.env(), shard.partitions(), shard.rules());
-        firstUses = new FirstUses(shard, observer);
         salt = new Salt(shard.partitions(), this::table);
         var moments = new Moments(spanning.attempts, this::table, salt::isShown);
         scatter = new ScatterGather(

@@ -83,7 +83,6 @@ record LocalRun(ShardContext shard, Features features, Backpressure backpressure
         String contradiction = features.commitWait.refusal(request.target(), transaction.time());
         if (contradiction != null && !(reply instanceof Reply.Blocked))
             return responder.replyUnwritten(request, Reply.error(contradiction), beganNanos);
-        FirstUses firstUses = features.firstUses;
         WriteSet writeSet = transaction.writeSet();
         boolean mayFit = !transaction.mayGrow()
                 || backpressure
@@ -93,17 +92,15 @@ record LocalRun(ShardContext shard, Features features, Backpressure backpressure
                                 request.target().demand().ack());
         Room found = mayFit ? backpressure.room(writeSet) : Room.FULL;
         if (found == Room.COMING) return features.room.await(request, Backpressure.sizeOf(writeSet));
-        Reply refusal = found == Room.FULL ? Backpressure.DISK_FULL : firstUses.prepare(transaction);
-        if (refusal == null) {
+        if (found != Room.FULL) {
             long offset = request.target()
                     .partition()
                     .append(writeSet, request.target().demand(), request.connection());
             return reply(request, execution, reply, offset, beganNanos);
         }
-        if (firstUses.isWorthWaiting(refusal)) return firstUses.awaitLevel(request);
         // A blocking command without data has only deleted expired keys, and can wait without that.
         if (reply instanceof Reply.Blocked) return reply(request, execution, reply, 0, beganNanos);
-        return responder.replyUnwritten(request, refusal, beganNanos);
+        return responder.replyUnwritten(request, Backpressure.DISK_FULL, beganNanos);
     }
 
     private Verdict reply(Request request, Execution execution, Reply reply, long done, long beganNanos) {

@@ -6,7 +6,6 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.ReplyCodec;
 import io.quorate.core.command.ReplySize;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.shard.env.ReplyMemory;
 import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Request;
@@ -134,7 +133,6 @@ final class ReplyRoom {
         long now = shard.env().monotonicNanos();
         if (memory.waitingCount() == 0 || Math.abs(now - toldNanos) < STILL_RUNS_NANOS) return;
         toldNanos = now;
-        if (!shard.partitions().hasLevel(FeatureLevel.ONE_REDIS)) return;
         for (Claim claim : List.copyOf(open))
             if (claim.waits()) claim.request.connection().client().stillRuns();
     }

@@ -60,7 +60,7 @@ record RequestRouter(
             verdict = features.scatter.plan(request);
             if (verdict.goesOn()) request.routeTo(targetOf(request));
         } catch (Refusal refused) {
-            return features.firstUses.pauseOrRefuse(request, refused.reply());
+            return new Verdict.Refuse(refused.reply());
         }
         if (verdict.goesOn()) verdict = features.longScript.refuseIfBusy(request);
         if (verdict.goesOn()) verdict = MultiState.enqueue(request);

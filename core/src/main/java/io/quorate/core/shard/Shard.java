@@ -11,7 +11,6 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.command.keyspace.Keyspace;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.LogRecord;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.leaderless.Witnesses;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.auth.Authorizer;
@@ -434,9 +433,7 @@ public final class Shard {
 
     /// True if a script in a partition, or over several, may call commands about all keys.
     public boolean isWhole(int partition) {
-        return partition == Target.SEVERAL
-                ? partitions.hasLevel(FeatureLevel.ONE_REDIS)
-                : partitions.isWhole(partition);
+        return partition == Target.SEVERAL || partitions.isWhole(partition);
     }
 
     /// True if a command of a script has keys in other partitions, and its request may become a transaction over them.
@@ -445,7 +442,7 @@ public final class Shard {
         boolean isDirect = script.caller().seesCluster();
         if (own == Target.SEVERAL || isDirect || !partitions.hasTransactions()) return false;
         if (Keyspace.maySpan(command))
-            return partitions.hasLevel(FeatureLevel.ONE_REDIS) && !(partitions.isUndivided() && isWhole(own));
+            return !(partitions.isUndivided() && isWhole(own));
         try {
             return command.keysOf(arguments).stream().anyMatch(key -> !partitions.isIn(own, key))
                     || command.patternsOf(arguments).stream().anyMatch(pattern -> !partitions.isIn(own, pattern));

@@ -22,7 +22,6 @@ import io.quorate.core.shard.pieces.Reservations;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.script.LongScript;
 import io.quorate.core.shard.stamp.CommitWait;
-import io.quorate.core.store.RowForm;
 import io.quorate.core.txn.TxnMessage;
 import io.quorate.core.txn.TxnNetwork;
 import java.util.ArrayList;
@@ -43,7 +42,6 @@ public final class Transactions {
     private final Turns turns;
     private final ShardContext shard;
 
-    /// @param forms prepares the data folder for a form of rows
     Transactions(
             ShardContext shard,
             PartitionContext storage,
@@ -52,8 +50,7 @@ public final class Transactions {
             BlockingRequests blocking,
             CommitWait commitWait,
             LongScript longScript,
-            Forwarding forwarding,
-            Predicate<RowForm> forms) {
+            Forwarding forwarding) {
         this.shard = shard;
         network = new TxnNetwork(shard.env());
         stamps = new FeedStamps(shard.env(), shard.partitions(), shard.rules());
@@ -69,7 +66,6 @@ public final class Transactions {
                         commitWait,
                         stamps,
                         new LargeAnswers(shard.env(), shard.gate().memory()),
-                        forms,
                         blocking::serveKeys,
                         row -> blocking.keyWaits().count(row) > 0),
                 network);

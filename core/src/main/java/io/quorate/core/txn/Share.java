@@ -2,7 +2,6 @@ package io.quorate.core.txn;
 
 import io.quorate.core.store.DatabaseCounts;
 import io.quorate.core.store.FeedRows;
-import io.quorate.core.store.RowForm;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -14,9 +13,8 @@ import java.util.List;
 /// @param writes their time is unused
 /// @param newCount the generations 1 to this number stand for new ones, which the partition's leader gives out
 /// @param counts the difference to the partition's [DatabaseCounts]: other writes change them meanwhile
-/// @param forms the forms for which the data folder must be prepared
 /// @param feeds see [FeedNotes.Recorder#digest]; 0 if the coordinator knows no change feed
-public record Share(WriteSet writes, int newCount, DatabaseCounts counts, List<RowForm> forms, long feeds) {
+public record Share(WriteSet writes, int newCount, DatabaseCounts counts,  long feeds) {
     /// The stamp of the events among the writes, which come last; 0 if there are none.
     public long stamp() {
         return !writes.changes().isEmpty()
@@ -42,7 +40,6 @@ public record Share(WriteSet writes, int newCount, DatabaseCounts counts, List<R
                 new WriteSet(0, writes.keyCountChange(), writes.expiringCountChange(), changes),
                 0,
                 counts,
-                forms,
                 feeds);
     }
 
@@ -60,16 +57,15 @@ public record Share(WriteSet writes, int newCount, DatabaseCounts counts, List<R
         writes.encode(sink);
         sink.putVarint(newCount);
         sink.putSized(counts.encode());
-        Lists.put(sink, forms, form -> sink.putText(form.name()));
+        sink.putVarint(0); // the last release names forms of rows here
         if (feeds != 0) sink.putLong(feeds);
     }
 
     static Share decode(ByteSource source) {
-        return new Share(
-                WriteSet.decode(source),
-                Lists.number(source),
-                DatabaseCounts.decode(source.getSized()),
-                Lists.get(source, () -> source.getOneOf(RowForm.values())),
-                source.remaining() > 0 ? source.getLong() : 0);
+        WriteSet writes = WriteSet.decode(source);
+        int newCount = Lists.number(source);
+        DatabaseCounts counts = DatabaseCounts.decode(source.getSized());
+        for (int left = source.getCount(1); left > 0; left--) source.getText();
+        return new Share(writes, newCount, counts, source.remaining() > 0 ? source.getLong() : 0);
     }
 }

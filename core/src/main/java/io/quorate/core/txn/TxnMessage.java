@@ -1,8 +1,6 @@
 package io.quorate.core.txn;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.identity.Versioned;
 import io.quorate.core.log.Position;
 import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.store.Page;
@@ -20,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// that were only read then confirm their holds ([Release]). One that is written is the **home**; the others commit
 /// intents ([Prepare]). The home commits its share with the decision ([Decide]), and the others apply theirs
 /// ([Finish]).
-public sealed interface TxnMessage extends Versioned {
+public sealed interface TxnMessage {
     /// @param step numbers the coordinator's questions, and their answers; 0 if the coordinator expects no answer
     record Header(TxnId id, int partition, long step) {
         /// The header of a message that no coordinator waits for.
@@ -30,17 +28,6 @@ public sealed interface TxnMessage extends Versioned {
     }
 
     Header header();
-
-    @Override
-    default int levelNeeded() {
-        boolean isNew = switch (this) {
-            case Read read -> read.isShared() || read.needs().whole().isPresent();
-            case Shown shown -> shown.counts().isPresent();
-            case Reserve _, Piece _ -> true;
-            default -> false;
-        };
-        return isNew ? FeatureLevel.ONE_REDIS : FeatureLevel.TRANSACTIONS;
-    }
 
     /// A message for the partition's leader.
     sealed interface ToLeader extends TxnMessage {}

@@ -5,7 +5,6 @@ import io.quorate.core.acl.Accounts;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.UserList;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.node.Node;
 import io.quorate.core.node.admin.UserRequests;
 import io.quorate.core.shard.env.ShardEnv;
@@ -128,7 +127,7 @@ public final class ClusterUsers {
 
     /// True if all members run a program whose nodes [are guarded][Host#isGuarded] by their passwords.
     public boolean isUpgraded() {
-        return node.metadata().members().level() >= FeatureLevel.SAFE_DEFAULTS;
+        return node.metadata().runsCurrent();
     }
 
     /// Runs a task once the cluster [is upgraded][#isUpgraded].
@@ -161,7 +160,7 @@ public final class ClusterUsers {
     }
 
     private SortedMap<String, String> textOf(UserList before, StoredUsers next, ToLongFunction<Account> newId) {
-        return ListedUsers.changed(before, next, newId, node.metadata().level());
+        return ListedUsers.changed(before, next, newId);
     }
 
     // ---- The start ----

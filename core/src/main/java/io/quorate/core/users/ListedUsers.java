@@ -2,7 +2,6 @@ package io.quorate.core.users;
 
 import io.quorate.core.acl.Account;
 import io.quorate.core.control.UserList;
-import io.quorate.core.identity.FeatureLevel;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -11,8 +10,8 @@ import java.util.function.ToLongFunction;
 
 /// The rules and the [ids][Account#id] of the users in a cluster's metadata.
 ///
-/// An id is the first word of a user's rules: `id=4711 on ~* +@all`. A user without that word, which an older release
-/// could not read, has an id below 0 that follows from the version that has created the user.
+/// An id is the first word of a user's rules: `id=4711 on ~* +@all`. A user without that word, as an older release
+/// has stored it, has an id below 0 that follows from the version that has created the user.
 final class ListedUsers {
     private static final String ID = "id=";
 
@@ -34,12 +33,10 @@ final class ListedUsers {
     /// The text of all users after a change of a list.
     ///
     /// @param newId the id of a user that the list lacks; 0 for none. Not written if there is no room for it
-    /// @param level that of the cluster
     static SortedMap<String, String> changed(
-            UserList list, StoredUsers next, ToLongFunction<Account> newId, int level) {
+            UserList list, StoredUsers next, ToLongFunction<Account> newId) {
         SortedMap<String, String> rules = new TreeMap<>(next.rulesByName());
         list.byName().forEach((name, entry) -> rules.computeIfPresent(name, (_, text) -> idWord(entry.rules()) + text));
-        if (level < FeatureLevel.USER_IDS) return rules;
         SortedMap<String, String> withIds = new TreeMap<>(rules);
         for (Account account : next.accounts().all()) {
             long id = list.byName().containsKey(account.name()) ? 0 : newId.applyAsLong(account);

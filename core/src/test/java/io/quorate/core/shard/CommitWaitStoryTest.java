@@ -3,7 +3,6 @@ package io.quorate.core.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.membership.PeerClocks;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
@@ -176,7 +175,6 @@ class CommitWaitStoryTest {
         table.encode(sink);
         assertThat(Table.decode(new ByteSource(sink.toByteArray()))).isEqualTo(table);
         assertThat(TableOptions.of(table)).contains("commit-wait=500us");
-        assertThat(table.levelNeeded()).isEqualTo(FeatureLevel.TRANSACTIONS);
         assertThat(TableOptions.altered(table, List.of("commit-wait=off")))
                 .isEqualTo(SpanningMap.with().table());
         for (String wrong : List.of("7", "0ms", "501ms", "1s", "-1ms", "")) {

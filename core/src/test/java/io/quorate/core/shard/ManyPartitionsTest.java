@@ -72,7 +72,7 @@ class ManyPartitionsTest {
     @Test
     void whatPromisesOneMomentNeedsOneSlot() {
         String crossSlot = "CROSSSLOT Keys in request don't hash to the same slot";
-        String withWayOut = crossSlot + " (give the keys one {hash tag}, or run `quorate upgrade finish`)";
+        String withWayOut = crossSlot + " (give the keys one {hash tag})";
         assertThat(answer(plainAt(1), "MSET a 1 b 2")).isEqualTo(withWayOut);
         assertThat(answer(plainAt(1), "MSETNX b 1 c 2")).isEqualTo(withWayOut);
         assertThat(answer(cluster.node(1).connect(), "MGET b c")).isEqualTo(crossSlot);

@@ -3,7 +3,6 @@ package io.quorate.core.shard;
 import io.quorate.core.command.Layout;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.TableEntry;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.shard.slots.SlotRange;
 import io.quorate.core.table.Conflict;
@@ -23,26 +22,6 @@ final class MixedTables implements SlotMap {
     static final Table DEFAULT = Preset.STRONG.table(TableName.DEFAULT);
     static final List<Table> LEADERLESS =
             List.of(table("crdt", Conflict.CRDT), table("lww", Conflict.LWW), table("siblings", Conflict.SIBLINGS));
-
-    /// The feature level of the cluster.
-    int level = FeatureLevel.NEWEST;
-
-    /// The feature level that all nodes know.
-    int knownLevel = FeatureLevel.NEWEST;
-
-    /// The highest level that a request has asked for.
-    int askedLevel;
-
-    @Override
-    public int level() {
-        return knownLevel;
-    }
-
-    @Override
-    public boolean isRaisedTo(int needed) {
-        if (level < needed && needed <= knownLevel) askedLevel = Math.max(askedLevel, needed);
-        return needed <= level;
-    }
 
     private static Table table(String name, Conflict conflict) {
         int majority = Replication.Quorum.MAJORITY;

@@ -3,7 +3,6 @@ package io.quorate.core.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.session.CausalRequests;
@@ -316,35 +315,6 @@ class SessionStoryTest {
                 .hasSize(4);
     }
 
-    // ---- Upgrades ----
-
-    @Test
-    void aClusterWithAnOlderNodeRefusesCausalCommandsAndHonoursItsTokensOnceAllAreUpgraded() {
-        var map = new MixedTables();
-        map.level = FeatureLevel.SESSIONS - 1;
-        map.knownLevel = map.level;
-        var upgraded = new ShardCluster(Rules.ALL, _ -> map).lead(1, 1).seat();
-        var client = upgraded.node(3).connectPlain().say("SET a old");
-        upgraded.rest();
-        upgraded.node(2).mark(upgraded.node(1));
-        upgraded.isolate(2);
-        client.say("SET a new", "SESSION");
-        upgraded.rest();
-        String after = "AFTER " + client.lastHeard();
-
-        var early = upgraded.node(1).connectPlain();
-        early.say(after + " GET a", after + " SET a next", after + " MGET a b", after + " DEL a b", "AT causal GET a");
-        upgraded.rest();
-        assertThat(early.heard()).hasSize(5).allMatch(reply -> reply.startsWith("TRYAGAIN the cluster has no causal"));
-
-        map.knownLevel = FeatureLevel.SESSIONS;
-        var behind = upgraded.node(2).connectPlain().say("AT eventual GET a", after + " GET a");
-        early.say(after + " GET a");
-        upgraded.rest(Duration.ofSeconds(10));
-        assertThat(behind.heard()).hasSize(2).startsWith("old");
-        assertThat(behind.lastHeard()).startsWith("TRYAGAIN ").doesNotContain("no causal");
-        assertThat(early.lastHeard()).isEqualTo("new");
-    }
 
     // ---- A single node ----
 

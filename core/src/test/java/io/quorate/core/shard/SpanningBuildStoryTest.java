@@ -2,7 +2,6 @@ package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.route.RouteConfig;
 import io.quorate.core.rule.Fault;
@@ -207,17 +206,6 @@ class SpanningBuildStoryTest {
         assertThat(writer.heard()).isEmpty();
         cluster.rest();
         assertThat(counters.stream().map(ClusterNode.Session::lastHeard)).containsExactlyInAnyOrder("750", "749");
-    }
-
-    @Test
-    void aClusterThatMayHaveOlderNodesUsesOneTransaction() {
-        var map = new SpanningMap(SpanningMap.with().table(), FeatureLevel.ONE_REDIS - 1);
-        cluster = new ShardCluster(Rules.ALL, _ -> map).lead(OF_B, 1, 2).lead(OF_A, 1, 3);
-        ask(1, "SADD b " + many(COUNT, i -> "m" + i));
-        long before = endOfA();
-
-        assertThat(ask(1, "RENAME b a", "SCARD a")).containsExactly("OK", "" + COUNT);
-        assertThat(endOfA()).as("an intent and its finish").isEqualTo(before + 2);
     }
 
     @Test

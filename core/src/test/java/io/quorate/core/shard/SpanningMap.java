@@ -9,11 +9,7 @@ import io.quorate.core.table.TableOptions;
 import java.util.List;
 
 /// The partitions of [ShardCluster#MAP] with one table, in a cluster that has transactions.
-record SpanningMap(Table table, int level) implements SlotMap {
-    SpanningMap(Table table) {
-        this(table, Integer.MAX_VALUE);
-    }
-
+record SpanningMap(Table table) implements SlotMap {
     /// @param options those of the table `default`
     static SpanningMap with(String... options) {
         return new SpanningMap(TableOptions.created("default", List.of(options)));
@@ -47,11 +43,6 @@ record SpanningMap(Table table, int level) implements SlotMap {
     @Override
     public KnownTables knownTables() {
         return new KnownTables(1, 0, List.of(new KnownTables.Entry(table, 0, 0, false)), partitions());
-    }
-
-    @Override
-    public boolean hasLevel(int wanted) {
-        return wanted <= level;
     }
 
     @Override

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CutShort;
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.User;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.partition.WriteBrake;
@@ -115,15 +114,6 @@ class WaitingTest {
                     node.shard.replyMemory().unread(-2_000);
                     node.rest();
                 });
-            }
-            case LEVEL -> {
-                var tables = new MixedTables();
-                tables.level = FeatureLevel.FIRST;
-                var cluster = new ShardCluster(Rules.ALL, _ -> tables).lead(1, 1);
-                ClusterNode leader = cluster.node(1);
-                ClusterNode.Session client = leader.connect().say("XADD s * a b");
-                tables.level = FeatureLevel.STREAMS;
-                yield waiting(cluster, leader, client);
             }
             case PLACE -> {
                 Node node = withKeys();

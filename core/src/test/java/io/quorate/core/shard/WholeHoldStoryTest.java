@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.command.Layout;
 import io.quorate.core.control.TableEntry;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.slots.SlotMap;
@@ -28,9 +27,9 @@ class WholeHoldStoryTest {
     private static final int ROUNDS = 14;
 
     /// The tables of another map, with transactions, and as a node knows them that may be behind.
-    private record Known(SlotMap all, List<Layout.Area> partitions, int raisedTo) implements SlotMap {
+    private record Known(SlotMap all, List<Layout.Area> partitions) implements SlotMap {
         Known(SlotMap all) {
-            this(all, all.partitions(), FeatureLevel.NEWEST);
+            this(all, all.partitions());
         }
 
         @Override
@@ -56,11 +55,6 @@ class WholeHoldStoryTest {
         @Override
         public boolean hasTransactions() {
             return true;
-        }
-
-        @Override
-        public boolean hasLevel(int level) {
-            return level <= raisedTo;
         }
 
         @Override
@@ -186,7 +180,7 @@ class WholeHoldStoryTest {
 
     private String countByAnOldMap(Rules rules) {
         SlotMap all = SpanningMap.with();
-        cluster = led(rules, new Known(all, all.partitions().subList(0, 1), FeatureLevel.NEWEST));
+        cluster = led(rules, new Known(all, all.partitions().subList(0, 1)));
         ask(2, "MSET a 1 b 1");
         ClusterNode.Session session = begin(1, "DBSIZE");
         cluster.rest(Duration.ofSeconds(6));
@@ -248,9 +242,6 @@ class WholeHoldStoryTest {
     @Test
     void refusalsNameAWayOut() {
         assertThat(ask(1, "MULTI", "FLUSHDB", "ONCE t EXEC").getLast()).contains("it names no key");
-        SlotMap all = SpanningMap.with();
-        cluster = led(Rules.ALL, new Known(all, all.partitions(), FeatureLevel.ONE_REDIS - 1));
-        assertThat(ask(1, "MULTI", "DBSIZE").getLast()).startsWith("ERR").contains("quorate upgrade finish");
     }
 
     @Test

@@ -38,21 +38,9 @@ import java.util.function.Function;
 ///
 /// All methods are called on the thread of the node's first shard.
 public final class ClockSurvey implements PeerService {
-    /// The surroundings of a survey.
-    public interface Env extends Timers {
-        /// The [FeatureLevel] of another node.
-        int level(NodeId node);
-    }
-
     private static final int QUESTION = 1;
     private static final int ANSWER = 2;
     private static final int READING_BYTES_MIN = NodeId.BYTES + 3;
-
-    /// The level of nodes that answer questions, and that read their clocks in microseconds.
-    private static final int LEVEL = 3;
-
-    /// Error of the whole milliseconds in the heartbeats of older nodes.
-    private static final long OLDER_RESOLUTION_MICROS = 1_000;
 
     private static final long LOOK_NANOS = 20_000_000;
 
@@ -68,7 +56,7 @@ public final class ClockSurvey implements PeerService {
     private record Question(RequestId id, long arrivedNanos) {}
 
     private final ProcessId self;
-    private final Env env;
+    private final Timers env;
     private final Membership membership;
     private final PeerChannel channel;
 
@@ -82,7 +70,7 @@ public final class ClockSurvey implements PeerService {
 
     /// @param carry makes the sender of messages to other nodes, given their receiver:
     ///     [io.quorate.core.node.host.Replicas#carry]
-    public ClockSurvey(ProcessId self, Env env, Membership membership, Function<PeerService, PeerChannel> carry) {
+    public ClockSurvey(ProcessId self, Timers env, Membership membership, Function<PeerService, PeerChannel> carry) {
         this.self = self;
         this.env = env;
         this.membership = membership;
@@ -100,9 +88,7 @@ public final class ClockSurvey implements PeerService {
 
     /// This node's newest measurement of another node that it hears; empty if there is none.
     public Optional<ClockReading> reading(NodeId node) {
-        return membership
-                .clockReading(node)
-                .map(reading -> isOlder(node) ? reading.widenedBy(OLDER_RESOLUTION_MICROS) : reading);
+        return membership.clockReading(node);
     }
 
     @Override
@@ -168,13 +154,11 @@ public final class ClockSurvey implements PeerService {
 
     private ClockTable tableOf(SortedMap<NodeId, SortedMap<NodeId, ClockReading>> answers) {
         SortedSet<NodeId> nodes = nodes();
-        SortedSet<NodeId> older = new TreeSet<>(nodes);
-        older.removeIf(node -> !isAlive(node) || !isOlder(node));
         // Nodes may differ about the members for a moment.
         answers.keySet().retainAll(nodes);
         answers.values().forEach(readings -> readings.keySet().retainAll(nodes));
         return new ClockTable(
-                nodes, new TreeSet<>(nodes.stream().filter(membership::isSpare).toList()), older, answers);
+                nodes, new TreeSet<>(nodes.stream().filter(membership::isSpare).toList()), answers);
     }
 
     private SortedSet<NodeId> nodes() {
@@ -184,15 +168,11 @@ public final class ClockSurvey implements PeerService {
     }
 
     private boolean mayAnswer(NodeId node) {
-        return node.equals(self.node()) || isAlive(node) && !isOlder(node);
+        return node.equals(self.node()) || isAlive(node);
     }
 
     private boolean isAlive(NodeId other) {
         return membership.verdict(other).filter(Verdict::isAlive).isPresent();
-    }
-
-    private boolean isOlder(NodeId node) {
-        return env.level(node) < LEVEL;
     }
 
     // ---- Answering ----

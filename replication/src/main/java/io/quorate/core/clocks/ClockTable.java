@@ -15,20 +15,12 @@ import java.util.SortedSet;
 ///
 /// @param nodes all nodes of the cluster
 /// @param spares nodes whose clocks do not count in a majority
-/// @param older nodes of a release that does not report its measurements
 /// @param answers the measurements of each node that has answered, by the measured node
 public record ClockTable(
-        SortedSet<NodeId> nodes,
-        SortedSet<NodeId> spares,
-        SortedSet<NodeId> older,
-        SortedMap<NodeId, SortedMap<NodeId, ClockReading>> answers) {
-    /// True if a node has not answered, although it may know the question.
+        SortedSet<NodeId> nodes, SortedSet<NodeId> spares, SortedMap<NodeId, SortedMap<NodeId, ClockReading>> answers) {
+    /// True if a node has not answered.
     public boolean isSilent(NodeId node) {
-        return !answers.containsKey(node) && !older.contains(node);
-    }
-
-    public boolean isOlder(NodeId node) {
-        return older.contains(node);
+        return !answers.containsKey(node);
     }
 
     /// The measurement that one node has made of another; empty if there is none.

@@ -1,6 +1,5 @@
 package io.quorate.core.control;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableSetting;
@@ -34,7 +33,7 @@ public record Alarms(Metadata metadata, ToLongFunction<NodeId> silentNanos, long
         }
         for (NodeId node : members.present())
             of(node, members.conditionOf(node)).ifPresent(text -> alarms.add(members.nameOf(node) + text));
-        TableSetting setting = Ring.settingOf(members.takingPart(), true);
+        TableSetting setting = Ring.settingOf(members.takingPart());
         for (Table table : metadata.tables().all()) {
             setting.shortage(table.placement())
                     .ifPresent(why -> alarms.add("table " + table.name() + " is not placed as it asks: " + why));
@@ -48,8 +47,6 @@ public record Alarms(Metadata metadata, ToLongFunction<NodeId> silentNanos, long
     }
 
     private String outlook() {
-        if (metadata.level() < FeatureLevel.REPAIR)
-            return ": start or replace it. Nothing is repaired before `quorate upgrade finish`";
         if (repairAfterNanos == 0) return ", and repair-after is off: start or replace it";
         return ": start it, or its replicas are rebuilt elsewhere after " + repairAfterNanos / 1_000_000_000 + " s";
     }

@@ -1,6 +1,5 @@
 package io.quorate.core.control;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.membership.Membership;
 import io.quorate.core.partition.Partitioning;
@@ -165,28 +164,13 @@ public final class Arrival {
     }
 
     private void form(List<Newcomer> founders) {
-        int level = founders.stream()
-                .mapToInt(founder -> founder.description().level())
-                .min()
-                .orElseThrow();
-        // Beside an older release, a cluster begins as one that was upgraded.
-        LayoutPolicy known = level >= FeatureLevel.GATHERING
-                ? policy
-                : LayoutPolicy.spreadOver(policy.beginsWhole() ? 0 : policy.initialCount());
-        if (level < known.levelNeeded() && known.initialCount() != partitioning.count()) {
-            refuse("initial-partitions needs this release on all nodes: upgrade them, or leave the setting out");
-            return;
-        }
         long clusterId = random.nextLong(1, Long.MAX_VALUE);
         Change.Formed formed;
         try {
             RefusedException.unless(
                     founders.size() <= Membership.MEMBERS_MAX,
                     founders.size() + " nodes (must be at most " + Membership.MEMBERS_MAX + ")");
-            RefusedException.unless(
-                    level >= FeatureLevel.WEIGHTS || founders.stream().noneMatch(Newcomer::isFrontEnd),
-                    "weight=0 needs this release on all nodes: upgrade them, or leave the setting out");
-            formed = formed(clusterId, founders).beginningWith(known);
+            formed = formed(clusterId, founders).beginningWith(policy);
         } catch (RefusedException shortage) {
             refuse("no cluster was formed: " + shortage.reason());
             return;

@@ -6,7 +6,7 @@ import io.quorate.core.wire.MalformedException;
 import java.util.Optional;
 
 /// Messages between a node that is joining a cluster, or returning to it, and a member of it. Each has a frame of its
-/// own. Those from kind 4 on need [io.quorate.core.identity.FeatureLevel#SAFE_DEFAULTS] at the receiver.
+/// own. Those from kind 4 on need this release at the receiver.
 ///
 /// ```
 /// | 255 u8 | 1 u8                    asks how the cluster was formed

@@ -1,9 +1,7 @@
 package io.quorate.core.control;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
-import io.quorate.core.identity.Versioned;
 import io.quorate.core.partition.GatherMode;
 import io.quorate.core.partition.PrefixSet;
 import io.quorate.core.table.PipelineOrder;
@@ -17,11 +15,9 @@ import java.util.SortedMap;
 /// A change to the cluster's metadata: an entry in the log of `system`.
 ///
 /// A change contains results, not the rules that led to them: it names replica sets and leaders, so that nodes of two
-/// versions apply the same change even if they would choose differently. A change that needs a higher
-/// [io.quorate.core.identity.FeatureLevel] than the first is decided only after the cluster was [Raised] to that level.
-public sealed interface Change extends Versioned {
-    /// True for a change that raises the cluster to its level by itself, because [Raised] would wait for the very nodes
-    /// that are lost.
+/// versions apply the same change even if they would choose differently.
+public sealed interface Change {
+    /// True for a change that gives lost partitions up. In old logs it has raised the level by itself.
     default boolean endsOutage() {
         return this instanceof Rebuilt || this instanceof TableAbandoned;
     }
@@ -83,20 +79,10 @@ public sealed interface Change extends Versioned {
     }
 
     /// A node that is new to the cluster introduces itself.
-    record Joined(Newcomer newcomer) implements Change {
-        @Override
-        public int levelNeeded() {
-            return newcomer.isFrontEnd() ? FeatureLevel.WEIGHTS : FeatureLevel.FIRST;
-        }
-    }
+    record Joined(Newcomer newcomer) implements Change {}
 
     /// A node has another weight from now on. With 0 it is a front end.
-    record Weighed(NodeId node, int weight) implements Change {
-        @Override
-        public int levelNeeded() {
-            return FeatureLevel.WEIGHTS;
-        }
-    }
+    record Weighed(NodeId node, int weight) implements Change {}
 
     /// A node has restarted, perhaps with another address or weight.
     record Started(Newcomer newcomer) implements Change {}
@@ -120,11 +106,6 @@ public sealed interface Change extends Versioned {
         public PlacementAdded {
             replicas = List.copyOf(replicas);
         }
-
-        @Override
-        public int levelNeeded() {
-            return Table.levelNeeded(of);
-        }
     }
 
     /// No table needs a placement any more, and its partitions are dropped.
@@ -135,23 +116,13 @@ public sealed interface Change extends Versioned {
     ///
     /// @param seen the metadata's index when the client asked: a late request must not restore a dropped table
     /// @param wish random number by which the requesting node recognizes its request
-    record TableCreated(Table table, long seen, long wish) implements Change {
-        @Override
-        public int levelNeeded() {
-            return table.levelNeeded();
-        }
-    }
+    record TableCreated(Table table, long seen, long wish) implements Change {}
 
     /// Creates a table with the keys that `default` has under its prefix. Parameters as of [TableCreated].
     record TableAdopted(Table table, long seen, long wish) implements OfMoves {}
 
-    /// A change that needs [FeatureLevel#MOVES].
-    sealed interface OfMoves extends Change {
-        @Override
-        default int levelNeeded() {
-            return FeatureLevel.MOVES;
-        }
-    }
+    /// A change about moves of keys.
+    sealed interface OfMoves extends Change {}
 
     /// Adds a partition without keys to a placement, for a split.
     ///
@@ -182,12 +153,7 @@ public sealed interface Change extends Versioned {
     ///
     /// @param version version of the table that the client meant: a late request must not change a later table
     /// @param wish see [TableCreated]
-    record TableAltered(Table table, long version, long wish) implements Change {
-        @Override
-        public int levelNeeded() {
-            return table.levelNeeded();
-        }
-    }
+    record TableAltered(Table table, long version, long wish) implements Change {}
 
     /// Drops a table. Its name is free once its partitions have closed its keys.
     ///
@@ -208,20 +174,10 @@ public sealed interface Change extends Versioned {
         public TableClosed(String name, long version, int partition) {
             this(name, version, partition, 0);
         }
-
-        @Override
-        public int levelNeeded() {
-            return millis == 0 ? FeatureLevel.FIRST : FeatureLevel.WATERMARKS;
-        }
     }
 
     /// The events that a table has left in a former placement are older than its `changes`.
-    record FeedReleased(String table, int placement, long untilMillis) implements Change {
-        @Override
-        public int levelNeeded() {
-            return FeatureLevel.FEEDS;
-        }
-    }
+    record FeedReleased(String table, int placement, long untilMillis) implements Change {}
 
     /// A partition that was to close has keys under the table's name, so the pending definition is given up.
     ///
@@ -235,11 +191,6 @@ public sealed interface Change extends Versioned {
     record FollowersSet(PartitionId partition, List<NodeId> followers) implements Change {
         public FollowersSet {
             followers = List.copyOf(followers);
-        }
-
-        @Override
-        public int levelNeeded() {
-            return FeatureLevel.REGIONS;
         }
     }
 
@@ -261,23 +212,13 @@ public sealed interface Change extends Versioned {
     ///
     /// @param epoch the partition's newest epoch so far
     /// @param leader runs on a survivor; on any member if there is none
-    record Rebuilt(PartitionId partition, long epoch, ProcessId leader) implements Change {
-        @Override
-        public int levelNeeded() {
-            return FeatureLevel.OUTAGES;
-        }
-    }
+    record Rebuilt(PartitionId partition, long epoch, ProcessId leader) implements Change {}
 
     /// Drops a table at once, whose pending definition waits for partitions without a majority. Partitions that other
     /// tables use delete its keys when they serve again, and report that by [TableClosed].
     ///
     /// @param version version of the pending definition
-    record TableAbandoned(String name, long version) implements Change {
-        @Override
-        public int levelNeeded() {
-            return FeatureLevel.OUTAGES;
-        }
-    }
+    record TableAbandoned(String name, long version) implements Change {}
 
     /// Places the partitions of a table without leaders.
     ///
@@ -285,11 +226,6 @@ public sealed interface Change extends Versioned {
     record LeaderlessPlaced(String table, List<ReplicaSet> replicas) implements Change {
         public LeaderlessPlaced {
             replicas = List.copyOf(replicas);
-        }
-
-        @Override
-        public int levelNeeded() {
-            return FeatureLevel.LEADERLESS;
         }
     }
 
@@ -306,20 +242,10 @@ public sealed interface Change extends Versioned {
         public SeatsChanged(PartitionId partition, long version, ReplicaSet next) {
             this(partition, version, next, List.of());
         }
-
-        @Override
-        public int levelNeeded() {
-            return absent.isEmpty() ? FeatureLevel.LEADERLESS : FeatureLevel.REPAIR;
-        }
     }
 
-    /// A change that needs [FeatureLevel#REPAIR].
-    sealed interface OfRepair extends Change {
-        @Override
-        default int levelNeeded() {
-            return FeatureLevel.REPAIR;
-        }
-    }
+    /// A change about the conditions of nodes, and their repair.
+    sealed interface OfRepair extends Change {}
 
     /// A node has another condition from now on.
     record Marked(NodeId node, Condition condition) implements OfRepair {}
@@ -333,13 +259,8 @@ public sealed interface Change extends Versioned {
     /// Sets `repair-after` for the whole cluster; 0 for never.
     record RepairTimeSet(long millis) implements OfRepair {}
 
-    /// A change that needs [FeatureLevel#GATHERING].
-    sealed interface OfLayout extends Change {
-        @Override
-        default int levelNeeded() {
-            return FeatureLevel.GATHERING;
-        }
-    }
+    /// A change about gathered keys, and placements that begin whole.
+    sealed interface OfLayout extends Change {}
 
     /// Sets `gather` for the whole cluster.
     record GatherModeSet(GatherMode mode) implements OfLayout {}
@@ -353,12 +274,7 @@ public sealed interface Change extends Versioned {
     record PlacementSpread(int placement, Spreading reason) implements OfLayout {}
 
     /// Sets `pipeline-order` for the whole cluster.
-    record PipelineOrderSet(PipelineOrder order) implements Change {
-        @Override
-        public int levelNeeded() {
-            return FeatureLevel.ONE_REDIS;
-        }
-    }
+    record PipelineOrderSet(PipelineOrder order) implements Change {}
 
     /// An [absent][Seating#absent] replica has returned, and has given its rows to the present ones.
     ///
@@ -368,12 +284,7 @@ public sealed interface Change extends Versioned {
     /// A replica of the next set has all rows that it needs.
     ///
     /// @param version version of the replica sets for which it was filled
-    record SeatFilled(PartitionId partition, long version, NodeId node) implements Change {
-        @Override
-        public int levelNeeded() {
-            return FeatureLevel.LEADERLESS;
-        }
-    }
+    record SeatFilled(PartitionId partition, long version, NodeId node) implements Change {}
 
     /// Creates, changes and removes users, all at once.
     ///
@@ -387,11 +298,6 @@ public sealed interface Change extends Versioned {
         public UsersChanged {
             written = Sorted.copyOf(written);
             removed = List.copyOf(removed);
-        }
-
-        @Override
-        public int levelNeeded() {
-            return FeatureLevel.USERS;
         }
 
         @Override
@@ -412,11 +318,6 @@ public sealed interface Change extends Versioned {
             written = Sorted.copyOf(written);
             removed = List.copyOf(removed);
         }
-
-        @Override
-        public int levelNeeded() {
-            return FeatureLevel.LIBRARIES;
-        }
     }
 
     /// A part of an encoded [LibrariesChanged] that is too large for one entry. The last piece makes that change.
@@ -424,22 +325,12 @@ public sealed interface Change extends Versioned {
     /// @param version as in that change
     /// @param wish as in that change
     /// @param index number of the pieces before this one
-    record LibraryPiece(long version, long wish, int index, boolean isLast, LibraryList.Code bytes) implements Change {
-        @Override
-        public int levelNeeded() {
-            return FeatureLevel.LIBRARY_PIECES;
-        }
-    }
+    record LibraryPiece(long version, long wish, int index, boolean isLast, LibraryList.Code bytes) implements Change {}
 
     /// Sets the time of all partitions back, by beginning the next era of hybrid time.
     ///
     /// @param millis the time at which they go on, in era milliseconds
     record TimeRewound(long millis) implements Change {
-        @Override
-        public int levelNeeded() {
-            return FeatureLevel.ERAS;
-        }
-
         /// True if this era, or a later one, has begun.
         boolean isMadeIn(TableTimes times) {
             return HybridTime.era(HybridTime.of(times.rewoundMillis(), 0)) >= HybridTime.era(HybridTime.of(millis, 0));
@@ -447,19 +338,13 @@ public sealed interface Change extends Versioned {
     }
 
     /// Raises the number of shards to one that all nodes run: see [Shards].
-    record ShardsRaised(int count) implements Change {
-        @Override
-        public int levelNeeded() {
-            return FeatureLevel.SHARDS;
-        }
-    }
+    record ShardsRaised(int count) implements Change {}
 
     /// Raises the cluster to a feature level that all its nodes know. From now on changes may need that level, and
     /// older programs are refused.
-    record Raised(int level) implements Change {
-        @Override
-        public int levelNeeded() {
-            return level;
-        }
-    }
+    record Raised(int level) implements Change {}
+
+    /// Raises an [outdated][Metadata#isOutdated] cluster whose silent members have last run an older release than the
+    /// last one. That release cannot apply this change, so it is refused from now on, as after `upgrade finish`.
+    record RaisedByMajority() implements Change {}
 }

@@ -1,6 +1,5 @@
 package io.quorate.core.control;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.GatherMode;
@@ -68,6 +67,7 @@ public final class ChangeCodec {
     private static final int PLACEMENT_SPREAD = 52;
     private static final int WEIGHED = 53;
     private static final int FEED_RELEASED = 54;
+    private static final int RAISED_BY_MAJORITY = 55;
 
     private ChangeCodec() {}
 
@@ -75,20 +75,14 @@ public final class ChangeCodec {
     public static void encode(Change change, ByteSink sink) {
         switch (change) {
             case Change.Formed formed -> {
-                int level = formed.policy().levelNeeded();
-                sink.putByte(
-                        switch (level) {
-                            case FeatureLevel.FIRST -> FORMED;
-                            case FeatureLevel.MOVES -> FORMED_WITH_COUNT;
-                            default -> FORMED_WITH_POLICY;
-                        });
+                sink.putByte(FORMED_WITH_POLICY);
                 sink.putLong(formed.clusterId());
                 sink.putVarint(formed.partitionCount());
                 Fields.put(sink, formed.founders(), Newcomer::encode);
                 formed.table().encode(sink);
                 Fields.put(sink, formed.others(), Table::encode);
                 Fields.put(sink, formed.replicas(), ReplicaSet::encode);
-                formed.policy().encode(sink, level);
+                formed.policy().encode(sink);
             }
             case Change.OfMoves ofMoves -> encodeOfMoves(ofMoves, sink);
             case Change.OfLayout ofLayout -> encodeOfLayout(ofLayout, sink);
@@ -251,6 +245,7 @@ public final class ChangeCodec {
                 sink.putByte(SHARDS_RAISED);
                 sink.putVarint(raised.count());
             }
+            case Change.RaisedByMajority _ -> sink.putByte(RAISED_BY_MAJORITY);
             case Change.Raised raised -> {
                 sink.putByte(RAISED);
                 sink.putVarint(raised.level());
@@ -364,7 +359,7 @@ public final class ChangeCodec {
                                 ? LayoutPolicy.SPREAD
                                 : LayoutPolicy.decode(
                                         source,
-                                        kind == FORMED_WITH_COUNT ? FeatureLevel.MOVES : FeatureLevel.GATHERING));
+                                        kind == FORMED_WITH_COUNT ? FormerLevels.MOVES : FormerLevels.GATHERING));
             case GATHER_MODE_SET -> new Change.GatherModeSet(source.getOneOf(GatherMode.values()));
             case GATHERED ->
                 new Change.Gathered(Fields.smallNumber(source), source.getVarint(), PrefixSet.decode(source));
@@ -457,6 +452,7 @@ public final class ChangeCodec {
                         new LibraryList.Code(source.getSized()));
             case TIME_REWOUND -> new Change.TimeRewound(source.getVarint());
             case SHARDS_RAISED -> new Change.ShardsRaised(Fields.smallNumber(source));
+            case RAISED_BY_MAJORITY -> new Change.RaisedByMajority();
             case RAISED -> new Change.Raised(Fields.smallNumber(source));
             default -> throw new MalformedException("unknown kind of change: " + kind);
         };

@@ -1,6 +1,5 @@
 package io.quorate.core.control;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.Partitioning;
@@ -101,9 +100,7 @@ public final class Controller {
     /// @param repairAfterNanos the silence after which a member is dead; 0 for never
     public List<Change> nextConditions(
             long nowNanos, Metadata metadata, Map<NodeId, Long> delays, long repairAfterNanos) {
-        return metadata.level() < FeatureLevel.REPAIR
-                ? List.of()
-                : conditions.next(nowNanos, metadata.members(), delays, repairAfterNanos);
+        return conditions.next(nowNanos, metadata.members(), delays, repairAfterNanos);
     }
 
     /// The next change to the voters on the log of `system`, based on what the last decision has seen. The aim is
@@ -286,8 +283,7 @@ public final class Controller {
 
         private void follow(PartitionId partition, PartitionState state, Predicate<Change.LearnerAdded> hasRoom) {
             Placement placement = placement(partition);
-            boolean isFollowed = !state.followers().isEmpty()
-                    || metadata.level() >= FeatureLevel.REGIONS && ring.hasFollowers(placement.of());
+            boolean isFollowed = !state.followers().isEmpty() || ring.hasFollowers(placement.of());
             if (!isFollowed || changes.size() >= HURRY * changesMax) return;
             setChange
                     .following(
@@ -418,9 +414,6 @@ public final class Controller {
                         metadata.leaderless().await(id) && trust.silentNanos(id) < config.calmAfterNanos();
                 if (!mayHandOver) changes.add(new Change.Removed(id));
             }
-            boolean isRaising = metadata.level() < config.level()
-                    && config.level() <= metadata.members().level();
-            if (isRaising) changes.add(new Change.Raised(config.level()));
         }
 
         /// Adds partitions for each class that a table needs, and drops those of classes that no table has

@@ -1,6 +1,5 @@
 package io.quorate.core.control;
 
-import io.quorate.core.identity.FeatureLevel;
 import java.time.Duration;
 
 /// Times and limits of the controller.
@@ -12,14 +11,8 @@ import java.time.Duration;
 /// @param setChangesMax most partitions whose replica sets change at the same time, for every nine nodes; also the
 ///     most new voters that one node fills and becomes, or half of these for sets that are too small
 /// @param handOversMax most leaders that are asked to hand over at the same time, for every nine nodes
-/// @param level the [FeatureLevel] to which the cluster is raised once all its nodes know it
 public record ControllerConfig(
-        long failAfterNanos,
-        long takeOverNanos,
-        long steadyAfterNanos,
-        int setChangesMax,
-        int handOversMax,
-        int level) {
+        long failAfterNanos, long takeOverNanos, long steadyAfterNanos, int setChangesMax, int handOversMax) {
 
     /// Defaults. 200 ms come on top of the failure detector's own time-out. Ten seconds are many times what a
     /// takeover needs if it only fetches the end of a log. Ten minutes bound the harm that a node does by failing
@@ -30,12 +23,6 @@ public record ControllerConfig(
             Duration.ofMinutes(10).toNanos(),
             8,
             4);
-
-    /// A configuration with the level that this program's own decisions need.
-    public ControllerConfig(
-            long failAfterNanos, long takeOverNanos, long steadyAfterNanos, int setChangesMax, int handOversMax) {
-        this(failAfterNanos, takeOverNanos, steadyAfterNanos, setChangesMax, handOversMax, FeatureLevel.NEEDED);
-    }
 
     /// Gives 40 s for the default of ten minutes. So a minute after a restart of all nodes, leaders are where they
     /// should be, and a node that does not stay up for 40 s is given nothing.

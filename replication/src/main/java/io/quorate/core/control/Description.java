@@ -19,8 +19,7 @@ import java.util.TreeMap;
 /// @param addresses the node's [Addresses], its [#level()], [#region()], [#shardCount()], [#settings()] and
 ///     [#commit()]: 1 to 9 entries of up to 255 bytes
 /// @param zone failure domain of the node, up to 64 characters; the empty name is a zone like any other
-/// @param weight relative capacity, 0 to 16: the node receives this many times the data of a node of weight 1. Only
-///     programs of [FeatureLevel#WEIGHTS] read 0
+/// @param weight relative capacity, 0 to 16: the node receives this many times the data of a node of weight 1.
 public record Description(String name, List<String> addresses, String zone, int weight) {
     /// The largest ratio that the ring can represent with 64 partitions.
     public static final int WEIGHT_MAX = 16;
@@ -79,7 +78,7 @@ public record Description(String name, List<String> addresses, String zone, int 
 
     /// The description of a node that runs this program.
     public static Description ofThisProgram(String name, Addresses addresses, String zone, int weight) {
-        return new Description(name, addresses.entries(), zone, weight).at(FeatureLevel.NEWEST);
+        return new Description(name, addresses.entries(), zone, weight).at(FeatureLevel.CURRENT);
     }
 
     /// The same description with another weight.
@@ -91,21 +90,21 @@ public record Description(String name, List<String> addresses, String zone, int 
     public Description at(int level) {
         List<String> entries = new ArrayList<>(addresses);
         entries.removeIf(entry -> entry.startsWith(LEVEL));
-        if (level > FeatureLevel.FIRST) entries.add(LEVEL + level);
+        entries.add(LEVEL + level);
         return new Description(name, entries, zone, weight);
     }
 
-    /// The newest [FeatureLevel] that the node's program knows.
+    /// The newest [FeatureLevel] that the node's program knows; 0 for the first release, which names none.
     public int level() {
         for (String entry : addresses) {
             if (!entry.startsWith(LEVEL)) continue;
             try {
-                return Math.max(FeatureLevel.FIRST, Integer.parseInt(entry.substring(LEVEL.length())));
+                return Math.max(0, Integer.parseInt(entry.substring(LEVEL.length())));
             } catch (NumberFormatException _) {
-                return FeatureLevel.FIRST;
+                return 0;
             }
         }
-        return FeatureLevel.FIRST;
+        return 0;
     }
 
     /// The same description, of a node that has users for the cluster that it may found.

@@ -1,6 +1,5 @@
 package io.quorate.core.control;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -160,12 +159,6 @@ public final class Formation {
             }
             // A node in a cluster no longer uses its list.
             boolean isSettled = other.state() instanceof Introduction.State.Settled;
-            if (!isSettled
-                    && self.newcomer().description().bringsUsers()
-                    && other.newcomer().description().level() < FeatureLevel.USERS) {
-                return Optional.of(self.name() + " has users, which the version of " + other.name()
-                        + " does not know: upgrade " + other.name() + " first");
-            }
             if (!isSettled && !self.restore().equals(other.restore())) {
                 return Optional.of("node " + self.name() + " has restore='" + self.restore() + "' and node "
                         + other.name() + " has '" + other.restore() + "': give all nodes the same backup");

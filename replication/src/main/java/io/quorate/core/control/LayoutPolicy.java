@@ -1,6 +1,5 @@
 package io.quorate.core.control;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.partition.GatherMode;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.PlacementClass;
@@ -38,21 +37,15 @@ public record LayoutPolicy(int initialCount, boolean beginsWhole, GatherMode gat
         return beginsWhole || gather == GatherMode.AUTO;
     }
 
-    int levelNeeded() {
-        if (needsSamples()) return FeatureLevel.GATHERING;
-        return initialCount == 0 ? FeatureLevel.FIRST : FeatureLevel.MOVES;
-    }
-
-    void encode(ByteSink sink, int level) {
-        if (level >= FeatureLevel.MOVES) sink.putVarint(initialCount);
-        if (level < FeatureLevel.GATHERING) return;
+    void encode(ByteSink sink) {
+        sink.putVarint(initialCount);
         sink.putByte(beginsWhole ? 1 : 0);
         sink.putText(gather.name());
     }
 
     static LayoutPolicy decode(ByteSource source, int level) {
-        int count = level < FeatureLevel.MOVES ? 0 : Fields.smallNumber(source);
-        return level < FeatureLevel.GATHERING
+        int count = level < FormerLevels.MOVES ? 0 : Fields.smallNumber(source);
+        return level < FormerLevels.GATHERING
                 ? spreadOver(count)
                 : new LayoutPolicy(count, Fields.flag(source), source.getOneOf(GatherMode.values()));
     }

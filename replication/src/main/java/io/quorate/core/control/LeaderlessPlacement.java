@@ -22,10 +22,10 @@ public record LeaderlessPlacement(int id, String table, List<Seating> partitions
         return new LeaderlessPlacement(id, table, changed);
     }
 
-    void encode(ByteSink sink, boolean hasAbsent) {
+    void encode(ByteSink sink) {
         sink.putVarint(id);
         sink.putText(table);
-        Fields.put(sink, partitions, (seating, to) -> seating.encode(to, hasAbsent));
+        Fields.put(sink, partitions, Seating::encode);
     }
 
     static LeaderlessPlacement decode(ByteSource source, boolean hasAbsent) {

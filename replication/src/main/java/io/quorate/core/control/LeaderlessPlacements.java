@@ -135,9 +135,9 @@ public record LeaderlessPlacements(int lastId, SortedMap<Integer, LeaderlessPlac
         return new LeaderlessPlacements(lastId, changed);
     }
 
-    void encode(ByteSink sink, boolean hasAbsent) {
+    void encode(ByteSink sink) {
         sink.putVarint(lastId);
-        Fields.put(sink, byId.values(), (placement, to) -> placement.encode(to, hasAbsent));
+        Fields.put(sink, byId.values(), LeaderlessPlacement::encode);
     }
 
     static LeaderlessPlacements decode(ByteSource source, boolean hasAbsent) {

@@ -16,7 +16,6 @@ import java.util.TreeSet;
 /// @param state whether the node may be given data
 /// @param seats the node's places on the ring, ascending: one per unit of weight; none while it has no share of the
 ///     data
-/// @param condition [Condition#FIT] below [io.quorate.core.identity.FeatureLevel#REPAIR]
 public record Member(
         NodeId id, Description description, long start, State state, List<Integer> seats, Condition condition) {
     /// The names of the values are part of the encoding.

@@ -6,7 +6,6 @@ import static io.quorate.core.control.Member.State.REMOVED;
 import static io.quorate.core.control.Member.State.SPARE;
 import static io.quorate.core.control.RefusedException.unless;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.rule.Rule;
@@ -24,6 +23,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// All nodes that ever belonged to the cluster, with the rules by which they join, restart and leave.
@@ -121,13 +121,20 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
         return (int) Math.ceilDiv(weights.getSum(), weights.getMin());
     }
 
-    /// The [io.quorate.core.identity.FeatureLevel] that all nodes know, except for removed ones.
+    /// The feature level that all nodes know, except for removed ones.
     public int level() {
         return byId.values().stream()
                 .filter(member -> !member.is(REMOVED))
                 .mapToInt(member -> member.description().level())
                 .min()
-                .orElse(FeatureLevel.FIRST);
+                .orElse(0);
+    }
+
+    /// The nodes that have last run a program below a feature level, except for removed ones.
+    public Stream<NodeId> older(int level) {
+        return byId.values().stream()
+                .filter(member -> !member.is(REMOVED) && member.description().level() < level)
+                .map(Member::id);
     }
 
     /// True if the process is the one that runs on its node, as far as the metadata shows.
@@ -317,8 +324,8 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
         SortedSet<Integer> taken = new TreeSet<>();
         for (Member member : byId.values()) taken.addAll(member.seats());
         List<Integer> seats = new ArrayList<>(held.subList(0, Math.min(count, held.size())));
-        // An older program would refuse more.
-        int seatsMax = level() < FeatureLevel.MOVES ? SeatOrder.SEATS_MAX : Ring.SEATS_MAX;
+        // Old logs are replayed with the limit of their time.
+        int seatsMax = level() < FormerLevels.MOVES ? SeatOrder.SEATS_MAX : Ring.SEATS_MAX;
         for (int seat = 0; seat < seatsMax && seats.size() < count; seat++) {
             if (!taken.contains(seat)) seats.add(seat);
         }
@@ -333,9 +340,8 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
         return new Members(Sorted.with(byId, member.id(), member), repairAfterMillis, pipelineOrder);
     }
 
-    void encode(ByteSink sink, boolean hasConditions) {
+    void encode(ByteSink sink) {
         Fields.put(sink, byId.values(), Member::encode);
-        if (!hasConditions) return;
         for (Member member : byId.values()) sink.putText(member.condition().name());
         sink.putVarint(repairAfterMillis.orElse(-1) + 1);
     }

@@ -55,7 +55,7 @@ public record Metadata(
             Tables.NONE,
             Placements.NONE,
             LeaderlessPlacements.NONE,
-            FeatureLevel.FIRST,
+            0,
             UserList.NONE,
             LibraryList.NONE,
             Shards.ONE);
@@ -71,6 +71,21 @@ public record Metadata(
         record Refused(String reason) implements Outcome {}
     }
 
+    /// True if the cluster is formed, and has yet to be raised to the level of the last release. It serves no client.
+    public boolean isOutdated() {
+        return index > 0 && level < FeatureLevel.PREVIOUS;
+    }
+
+    /// True if the last release is refused: the cluster was formed by this one, or its upgrade is finished.
+    public boolean isCurrent() {
+        return level >= FeatureLevel.CURRENT;
+    }
+
+    /// True if all nodes run this release now. Unless the cluster [is current][#isCurrent], they may still go back.
+    public boolean runsCurrent() {
+        return isCurrent() || members.level() >= FeatureLevel.CURRENT;
+    }
+
     /// Applies a change, or returns the reason why it is refused.
     public Outcome apply(Change change, Rules rules) {
         try {
@@ -82,13 +97,8 @@ public record Metadata(
 
     private Metadata changed(Change change, Rules rules) {
         unless(index > 0 || change instanceof Change.Formed, "the cluster is not formed yet");
-        if (change.endsOutage() && change.levelNeeded() > level) {
-            return atLevel(index, change.levelNeeded()).changed(change, rules);
-        }
-        unless(
-                change.levelNeeded() <= level || change instanceof Change.Raised,
-                "this change needs feature level " + change.levelNeeded() + ", but the cluster is at " + level
-                        + ": upgrade all nodes first");
+        if (change.endsOutage() && level < FormerLevels.LIBRARIES)
+            return atLevel(index, FormerLevels.LIBRARIES).changed(change, rules);
         return switch (change) {
             case Change.Formed formed -> formed(formed, rules);
             case Change.Joined joined -> {
@@ -155,7 +165,16 @@ public record Metadata(
             case Change.LibrariesChanged changed -> with(libraries.changed(changed, rules));
             case Change.LibraryPiece piece -> with(libraries.received(piece, rules));
             case Change.TimeRewound rewound -> with(tables.with(tables.times().rewound(rewound)));
-            case Change.Raised raised -> raised(raised.level());
+            case Change.Raised(int to) -> {
+                unless(
+                        to <= members.level(),
+                        "a node knows only feature level " + members.level() + ": upgrade it first");
+                yield raised(to);
+            }
+            case Change.RaisedByMajority _ -> {
+                unless(isOutdated(), "the cluster is at feature level " + level + " already");
+                yield raised(FeatureLevel.CURRENT);
+            }
             case Change.ShardsRaised raised -> with(shards.raised(raised.count(), this));
         };
     }
@@ -171,11 +190,9 @@ public record Metadata(
 
     private Metadata raised(int to) {
         unless(to > level, "the cluster is at feature level " + level + " already");
-        unless(to <= members.level(), "a node knows only feature level " + members.level() + ": upgrade it first");
         // Below this level, the order by key need not be anybody's choice: clusters kept it over their upgrades.
-        boolean getsUsualOrder = level < FeatureLevel.SAFE_DEFAULTS
-                && to >= FeatureLevel.SAFE_DEFAULTS
-                && members.namingKeyOrder().isEmpty();
+        boolean getsUsualOrder =
+                to >= FeatureLevel.CURRENT && members.namingKeyOrder().isEmpty();
         return atLevel(index, to).with(getsUsualOrder ? members.ordering(PipelineOrder.CONNECTION) : members);
     }
 
@@ -262,7 +279,7 @@ public record Metadata(
                 tables,
                 placements.on((_, _) -> alone),
                 leaderless.on((_, _) -> alone),
-                Math.max(level, FeatureLevel.ERAS),
+                Math.max(level, FeatureLevel.PREVIOUS),
                 users,
                 libraries,
                 shards);
@@ -319,27 +336,20 @@ public record Metadata(
             }
         }
         LeaderlessPlacements seated = leaderless;
-        int needed = Math.max(formed.policy().levelNeeded(), formed.table().levelNeeded());
-        for (Table other : formed.others()) needed = Math.max(needed, other.levelNeeded());
         for (Table other : formed.others()) {
             if (other.quorum().isEmpty()) continue;
             seated = seated.added(other.name(), formed.replicas(), dealt, founders);
         }
         UserList awaited = formed.bringsUsers() ? UserList.AWAITED : UserList.NONE;
-        if (awaited.isUsed()) needed = Math.max(needed, FeatureLevel.USERS);
-        unless(
-                needed <= founders.level(),
-                "the data need feature level " + needed + ", and a node knows only " + founders.level()
-                        + ": upgrade it first");
         // No older program has been part of the cluster, so none has to be able to return.
-        int known = founders.level() >= FeatureLevel.TRANSACTIONS
-                ? Math.min(founders.level(), FeatureLevel.SHARDS)
-                : Math.min(founders.level(), FeatureLevel.LIBRARIES);
-        if (founders.level() >= FeatureLevel.ONE_REDIS) {
-            known = Math.min(founders.level(), FeatureLevel.SAFE_DEFAULTS);
+        int known = founders.level() >= FormerLevels.TRANSACTIONS
+                ? Math.min(founders.level(), FormerLevels.SHARDS)
+                : Math.min(founders.level(), FormerLevels.LIBRARIES);
+        if (founders.level() >= FormerLevels.ONE_REDIS) {
+            known = Math.min(founders.level(), FeatureLevel.CURRENT);
             founders = founders.ordering(PipelineOrder.CONNECTION);
         }
-        int shardCount = known < FeatureLevel.SHARDS
+        int shardCount = known < FormerLevels.SHARDS
                 ? 1
                 : formed.founders().stream()
                         .mapToInt(its -> its.description().shardCount())
@@ -353,7 +363,7 @@ public record Metadata(
                 first,
                 placed,
                 seated,
-                Math.max(needed, known),
+                known,
                 awaited,
                 libraries,
                 Shards.of(shardCount));
@@ -428,7 +438,7 @@ public record Metadata(
                         .isPresent();
         TableEntry.Phase phase = TableEntry.Phase.ALTERING;
         if (isShared || isDividedOtherwise)
-            phase = level >= FeatureLevel.MOVES ? TableEntry.Phase.RELOCATING : TableEntry.Phase.MOVING;
+            phase = level >= FormerLevels.MOVES ? TableEntry.Phase.RELOCATING : TableEntry.Phase.MOVING;
         if (mustBeEmpty) phase = TableEntry.Phase.MOVING;
         Tables changed = tables.altered(altered, phase, index + 1, this::partitionCount);
         if (phase != TableEntry.Phase.ALTERING) return with(changed, roomFor(table));
@@ -439,7 +449,7 @@ public record Metadata(
 
     /// A table that relocates has keys in two placements, whose partitions get a task to delete them.
     private Metadata tableDropped(Change.TableDropped dropped) {
-        Tables changed = tables.dropped(dropped, level >= FeatureLevel.SAFE_DEFAULTS, index + 1, this::partitionCount);
+        Tables changed = tables.dropped(dropped, isCurrent(), index + 1, this::partitionCount);
         TableEntry entry = tables.find(dropped.name()).orElseThrow();
         Placements tasked = placements;
         for (Placement placement : placements.byId().values()) {
@@ -454,8 +464,7 @@ public record Metadata(
         Optional<Placements> erased = placements.erased(closed);
         if (erased.isPresent()) return with(erased.get());
         Tables changed = FeedChanges.closed(this, closed, rules).closed(closed, index + 1, rules);
-        if (level >= FeatureLevel.SAFE_DEFAULTS
-                && tables.find(closed.name()).orElseThrow().phase().isClosing())
+        if (isCurrent() && tables.find(closed.name()).orElseThrow().phase().isClosing())
             changed = changed.with(changed.times().handedOver(closed.millis()));
         changed.find(closed.name())
                 .filter(entry -> entry.phase() == TableEntry.Phase.OPEN)
@@ -487,7 +496,7 @@ public record Metadata(
         int id = placementOf(table).orElseThrow(() -> new RefusedException("the table has no partitions"));
         boolean isShared =
                 without.tables.use(table.placement()) || without.tables.feeds().keep(id);
-        long dropIndex = level >= FeatureLevel.SAFE_DEFAULTS ? index + 1 : 0;
+        long dropIndex = isCurrent() ? index + 1 : 0;
         return without.atLevel(index, level)
                 .with(isShared ? placements.abandoned(id, entry, dropIndex) : placements.dropped(id));
     }

@@ -42,8 +42,7 @@ public record PartitionState(
         List<TableEntry> remains,
         List<NodeId> followers) {
 
-    /// Flags in the encoding. Only a cluster at [FeatureLevel#OUTAGES] has the second one, and only one at
-    /// [FeatureLevel#REGIONS] the third.
+    /// Flags in the encoding.
     private static final int IS_CONTENDING = 1;
 
     private static final int HAS_REMAINS = 2;

@@ -1,6 +1,5 @@
 package io.quorate.core.control;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;
@@ -80,11 +79,11 @@ public record Placement(int id, PlacementClass of, List<PartitionState> partitio
                 spans.with(partitions.size(), Spans.Share.of(Optional.empty()).pinnedTo(pins)));
     }
 
-    void encode(ByteSink sink, int level) {
+    void encode(ByteSink sink) {
         sink.putVarint(id);
         Table.encode(of, sink);
         Fields.put(sink, partitions, PartitionState::encode);
-        if (level >= FeatureLevel.MOVES) spans.encode(sink, level);
+        spans.encode(sink);
     }
 
     static Placement decode(ByteSource source, int level) {
@@ -95,6 +94,6 @@ public record Placement(int id, PlacementClass of, List<PartitionState> partitio
                 id,
                 of,
                 partitions,
-                level >= FeatureLevel.MOVES ? Spans.decode(source, level) : Spans.equal(partitions.size()));
+                level >= FormerLevels.MOVES ? Spans.decode(source, level) : Spans.equal(partitions.size()));
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.core.control;
 
 import static io.quorate.core.control.RefusedException.unless;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.partition.GatherMode;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.partition.Partitioning;
@@ -212,7 +211,7 @@ public record Placements(int lastId, SortedMap<Integer, Placement> byId, int ran
 
     /// Leaves it to the partitions of a dropped table to delete its keys.
     ///
-    /// @param dropIndex see [TableEntry#taskOf]; 0 below [FeatureLevel#SAFE_DEFAULTS], where the task has the
+    /// @param dropIndex see [TableEntry#taskOf]; 0 before `upgrade finish`, where the task has the
     ///     version of the table's pending definition
     Placements abandoned(int id, TableEntry entry, long dropIndex) {
         Table table = entry.former().orElse(entry.table());
@@ -276,19 +275,18 @@ public record Placements(int lastId, SortedMap<Integer, Placement> byId, int ran
         return with(Objects.requireNonNull(byId.get(id.placement())).with(id.number(), change.apply(share)));
     }
 
-    void encode(ByteSink sink, int level) {
+    void encode(ByteSink sink) {
         sink.putVarint(lastId);
-        Fields.put(sink, byId.values(), (placement, to) -> placement.encode(to, level));
-        if (level < FeatureLevel.MOVES) return;
+        Fields.put(sink, byId.values(), Placement::encode);
         sink.putVarint(rangedCount);
-        policy.encode(sink, level);
+        policy.encode(sink);
     }
 
     static Placements decode(ByteSource source, int level) {
         int lastId = Fields.smallNumber(source);
         SortedMap<Integer, Placement> byId = new TreeMap<>();
         for (Placement each : Fields.list(source, 4, from -> Placement.decode(from, level))) byId.put(each.id(), each);
-        return level >= FeatureLevel.MOVES
+        return level >= FormerLevels.MOVES
                 ? new Placements(lastId, byId, Fields.smallNumber(source), LayoutPolicy.decode(source, level))
                 : new Placements(lastId, byId);
     }

@@ -85,7 +85,7 @@ public sealed interface Rearrangement {
                 case Add(String node) -> add(metadata, named(metadata, node));
                 case Replace(String node, String by) ->
                     replace(metadata, named(metadata, node), named(metadata, by), isAlive);
-                case Rewind(long millis) -> rewind(metadata, new Change.TimeRewound(millis), isAlive);
+                case Rewind(long millis) -> rewind(metadata, new Change.TimeRewound(millis));
                 case FinishUpgrade _ -> finishUpgrade(metadata, isAlive);
                 case Maintain(String node, boolean isOn) -> maintain(metadata, named(metadata, node), isOn);
                 case Weigh(NodeId node, int weight) -> weigh(metadata, node, weight, isAlive);
@@ -101,22 +101,29 @@ public sealed interface Rearrangement {
         }
     }
 
-    private static Answer rewind(Metadata metadata, Change.TimeRewound change, Predicate<NodeId> isAlive) {
+    private static Answer rewind(Metadata metadata, Change.TimeRewound change) {
         if (change.isMadeIn(metadata.tables().times())) return new Answer.Begun(Rewind.DONE);
-        int level = change.levelNeeded();
-        if (level <= metadata.level()) return new Answer.Make(change, Rewind.DONE);
-        return new Answer.Make(raising(metadata, level, isAlive, "the first rewind after an upgrade"), Rewind.DONE);
+        return new Answer.Make(change, Rewind.DONE);
     }
 
     private static Answer finishUpgrade(Metadata metadata, Predicate<NodeId> isAlive) {
-        if (metadata.level() >= FeatureLevel.NEWEST) return new Answer.Begun(finished(metadata.members()));
-        Change change = raising(metadata, FeatureLevel.NEWEST, isAlive, "the end of an upgrade");
+        if (metadata.isCurrent()) return new Answer.Begun(finished(metadata.members()));
+        RefusedException.unless(
+                metadata.runsCurrent(), "nothing was done: a node runs an older release. Upgrade all nodes first");
+        List<String> silent = metadata.members().present().stream()
+                .filter(isAlive.negate())
+                .map(metadata.members()::nameOf)
+                .toList();
+        RefusedException.unless(
+                silent.isEmpty(),
+                "nothing was done: the end of an upgrade needs all nodes, so start or remove "
+                        + String.join(", ", silent));
+        var change = new Change.Raised(FeatureLevel.CURRENT);
         return new Answer.Make(change, finished(after(metadata, change).members()));
     }
 
     private static String finished(Members members) {
-        String words = "the upgrade is finished: requests may have keys of any partitions, partitions split, and older"
-                + " releases are refused\npipeline-order="
+        String words = "the upgrade is finished: older releases are refused\npipeline-order="
                 + members.pipelineOrder().word();
         if (members.pipelineOrder() == PipelineOrder.CONNECTION)
             return words + ": the requests of a connection take effect in order";
@@ -127,7 +134,6 @@ public sealed interface Rearrangement {
     }
 
     private static Answer maintain(Metadata metadata, Member member, boolean isOn) {
-        unlessRaised(metadata, FeatureLevel.REPAIR);
         String name = member.description().name();
         String words = isOn
                 ? name + " is in maintenance: it hands its leads over, and keeps its replicas while it is down"
@@ -147,7 +153,6 @@ public sealed interface Rearrangement {
                 .find(node)
                 .orElseThrow(() -> new RefusedException("this node has not joined its cluster yet"));
         if (member.description().weight() == weight) return new Answer.Begun("OK");
-        unlessRaised(metadata, FeatureLevel.WEIGHTS);
         var change = new Change.Weighed(node, weight);
         Metadata after = after(metadata, change);
         if (weight == 0 && member.takesPart()) {
@@ -159,7 +164,6 @@ public sealed interface Rearrangement {
     }
 
     private static Answer repairAfter(Metadata metadata, long millis) {
-        unlessRaised(metadata, FeatureLevel.REPAIR);
         return metadata.members().repairAfterMillis().equals(OptionalLong.of(millis))
                 ? new Answer.Begun("OK")
                 : new Answer.Make(new Change.RepairTimeSet(millis), "OK");
@@ -167,36 +171,12 @@ public sealed interface Rearrangement {
 
     private static Answer orderPipelines(Metadata metadata, PipelineOrder order) {
         if (metadata.members().pipelineOrder() == order) return new Answer.Begun("OK");
-        unlessRaised(metadata, FeatureLevel.ONE_REDIS);
         return new Answer.Make(new Change.PipelineOrderSet(order), "OK");
     }
 
     private static Answer gather(Metadata metadata, GatherMode mode) {
         if (metadata.placements().policy().gather() == mode) return new Answer.Begun("OK");
-        unlessRaised(metadata, FeatureLevel.GATHERING);
         return new Answer.Make(new Change.GatherModeSet(mode), "OK");
-    }
-
-    private static void unlessRaised(Metadata metadata, int level) {
-        RefusedException.unless(
-                metadata.level() >= level,
-                "nothing was done: upgrade all nodes, and run `quorate upgrade finish` first");
-    }
-
-    /// @param purpose for a refusal
-    private static Change raising(Metadata metadata, int level, Predicate<NodeId> isAlive, String purpose) {
-        if (metadata.members().level() < level) {
-            throw new RefusedException("nothing was done: a node runs an older release. Upgrade all nodes first");
-        }
-        List<String> silent = metadata.members().present().stream()
-                .filter(isAlive.negate())
-                .map(metadata.members()::nameOf)
-                .toList();
-        if (!silent.isEmpty()) {
-            throw new RefusedException("nothing was done: " + purpose + " needs all nodes, so" + " start or remove "
-                    + String.join(", ", silent));
-        }
-        return new Change.Raised(level);
     }
 
     /// The newest node with this name: a removed node's name may be used again.
@@ -280,12 +260,6 @@ public sealed interface Rearrangement {
         List<NodeId> others = present(metadata).stream()
                 .filter(node -> !node.equals(lost.id()))
                 .toList();
-        for (NodeId node : others) {
-            Description its = metadata.members().find(node).orElseThrow().description();
-            RefusedException.unless(
-                    its.level() >= FeatureLevel.OUTAGES || !isAlive.test(node),
-                    its.name() + " runs a version that cannot rebuild partitions: upgrade it first");
-        }
         Change change =
                 successor.map(its -> replacement(lost, its, isAlive)).orElseGet(() -> new Change.Removed(lost.id()));
         Metadata after = after(metadata, change);
@@ -296,7 +270,7 @@ public sealed interface Rearrangement {
                 + copies(after).orElse(""));
         List<String> losses = LossForecast.of(metadata, others::contains);
         lines.addAll(losses.isEmpty() ? List.of("no table loses its majority or its only replica") : losses);
-        if (!losses.isEmpty() && metadata.level() >= FeatureLevel.TRANSACTIONS) {
+        if (!losses.isEmpty()) {
             lines.add(
                     "transactions over several partitions that were under way may be in doubt: TRANSACTIONS lists them");
         }
@@ -340,7 +314,7 @@ public sealed interface Rearrangement {
 
     /// Describes the effect on tables that want more copies, zones or regions than there can be.
     private static Optional<String> copies(Metadata after) {
-        TableSetting setting = Ring.settingOf(after.members().takingPart(), true);
+        TableSetting setting = Ring.settingOf(after.members().takingPart());
         List<String> fewer = new ArrayList<>();
         for (Placement placement : after.placements().byId().values()) {
             PlacementClass wanted = placement.of();

@@ -62,7 +62,7 @@ public final class Ring {
         this.partitioning = partitioning;
         for (Member member : members) for (int seat : member.seats()) bySeat.put(seat, member);
         for (Member member : members) if (member.isDead()) dead.add(member.id());
-        setting = settingOf(members, true);
+        setting = settingOf(members);
         for (Member member : members) {
             Description its = member.description();
             regions.put(member.id(), its.region());
@@ -79,7 +79,7 @@ public final class Ring {
     }
 
     /// The numbers of some members, of their zones and of their regions.
-    public static TableSetting settingOf(Collection<Member> members, boolean hasTransactions) {
+    public static TableSetting settingOf(Collection<Member> members) {
         Map<String, List<String>> zones = new TreeMap<>();
         for (Member member : members)
             zones.computeIfAbsent(member.description().region(), _ -> new ArrayList<>())
@@ -92,7 +92,7 @@ public final class Ring {
         int zoneCount = hasNamedRegions(sizes)
                 ? sizes.values().stream().mapToInt(TableSetting.Size::zoneCount).sum()
                 : (int) zones.values().stream().flatMap(List::stream).distinct().count();
-        return new TableSetting(true, Math.max(1, members.size()), Math.max(1, zoneCount), hasTransactions, sizes);
+        return new TableSetting(true, Math.max(1, members.size()), Math.max(1, zoneCount), sizes);
     }
 
     /// False while the nodes of one region are being given its name: their zones are still the same.

@@ -140,12 +140,12 @@ public record Seating(long version, List<Seat> current, List<Seat> next, SortedS
         unless(known == version, "the replica sets are of version " + version + ", not " + known);
     }
 
-    void encode(ByteSink sink, boolean hasAbsent) {
+    void encode(ByteSink sink) {
         sink.putVarint(version);
         Fields.put(sink, current, Seat::encode);
         Fields.put(sink, next, Seat::encode);
         Fields.put(sink, filled, NodeId::encode);
-        if (hasAbsent) Fields.put(sink, absent, Seat::encode);
+        Fields.put(sink, absent, Seat::encode);
     }
 
     static Seating decode(ByteSource source, boolean hasAbsent) {

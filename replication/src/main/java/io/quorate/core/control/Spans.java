@@ -1,6 +1,5 @@
 package io.quorate.core.control;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.KeySpan;
@@ -230,10 +229,9 @@ public final class Spans {
         return new Spans(bornCount, changed, spreading, keys, number);
     }
 
-    void encode(ByteSink sink, int level) {
+    void encode(ByteSink sink) {
         sink.putVarint(bornCount);
         Fields.put(sink, shares, Share::encode);
-        if (level < FeatureLevel.GATHERING) return;
         sink.putText(spreading.name());
         gathered.encode(sink);
         sink.putVarint(common + 1L);
@@ -242,7 +240,7 @@ public final class Spans {
     static Spans decode(ByteSource source, int level) {
         int bornCount = Fields.smallNumber(source);
         List<Share> shares = Fields.list(source, Long.BYTES, Share::decode);
-        if (level < FeatureLevel.GATHERING) return new Spans(bornCount, shares);
+        if (level < FormerLevels.GATHERING) return new Spans(bornCount, shares);
         return new Spans(
                 bornCount,
                 shares,

@@ -123,7 +123,7 @@ public record TableEntry(
                 scopesIn(partition, placements));
     }
 
-    /// True for the result of [#taskOf], which clusters below [FeatureLevel#SAFE_DEFAULTS] do not have.
+    /// True for the result of [#taskOf], which clusters do not have before `upgrade finish`.
     public boolean isTask() {
         return version >>> PLACEMENT_SHIFT != 0;
     }

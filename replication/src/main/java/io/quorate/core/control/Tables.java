@@ -223,7 +223,7 @@ public record Tables(long lastGone, SortedMap<String, TableEntry> byName, TableT
         if (phase == Phase.RELOCATING) return relocating(table, entry.table(), now, altered.wish(), counts);
         boolean isDefault = table.name().equals(TableName.DEFAULT);
 
-        unless(!isDefault, "the keys of table default cannot move to other partitions before `quorate upgrade finish`");
+        unless(!isDefault, "the keys of table default cannot move to other partitions");
         return with(new TableEntry(table, Optional.of(entry.table()), now, altered.wish(), Phase.MOVING, all));
     }
 

@@ -70,11 +70,9 @@ final class Voters {
         int count = count(Math.max(livingCount, Math.min(3, candidates.size())));
         boolean isSpread = isSpread(members) && rules.hold(Rule.VOTERS_SPAN_REGIONS);
         if (isSpread
-                && !Ring.settingOf(
-                                candidates.stream()
-                                        .filter(member -> !member.isDead())
-                                        .toList(),
-                                true)
+                && !Ring.settingOf(candidates.stream()
+                                .filter(member -> !member.isDead())
+                                .toList())
                         .survivesRegion(count, Zones.ANY)) count = 3;
         Map<String, Integer> inRegion = new TreeMap<>();
         // A silent region keeps its vote until its nodes are dead: it may be back before the next one is lost.

@@ -1,13 +1,11 @@
 package io.quorate.core.log;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
-import io.quorate.core.identity.Versioned;
 import java.util.List;
 
 /// Messages between the replicas of a partition. Each may be lost, repeated, late and out of order.
-public sealed interface Message extends Versioned {
+public sealed interface Message {
     /// The epoch of the leader that sends the message, or that it answers.
     long epoch();
 
@@ -71,48 +69,23 @@ public sealed interface Message extends Versioned {
 
     /// Offers a snapshot, because the receiver's log ends before the first entry that the sender still has in
     /// memory.
-    record Offer(long epoch, Snapshot snapshot) implements Message {
-        @Override
-        public int levelNeeded() {
-            return snapshot.id().levelNeeded();
-        }
-    }
+    record Offer(long epoch, Snapshot snapshot) implements Message {}
 
     /// Asks a follower to offer its snapshot to a node of its region, in the place of the distant leader.
     ///
     /// @param base the snapshot must reach this offset, behind which the leader has the entries
-    record Delegate(long epoch, NodeId to, long base) implements Message {
-        @Override
-        public int levelNeeded() {
-            return FeatureLevel.REGIONS;
-        }
-    }
+    record Delegate(long epoch, NodeId to, long base) implements Message {}
 
     /// Asks for the next chunk of a snapshot.
     ///
     /// @param after where it begins, as given by the previous chunk; empty for the first
-    record Fetch(long epoch, SnapshotId snapshot, byte[] after) implements Message {
-        @Override
-        public int levelNeeded() {
-            return snapshot.levelNeeded();
-        }
-    }
+    record Fetch(long epoch, SnapshotId snapshot, byte[] after) implements Message {}
 
     /// A chunk of a snapshot; answers a [Fetch].
-    record Chunk(long epoch, SnapshotId snapshot, SnapshotChunk chunk) implements Message {
-        @Override
-        public int levelNeeded() {
-            return snapshot.levelNeeded();
-        }
-    }
+    record Chunk(long epoch, SnapshotId snapshot, SnapshotChunk chunk) implements Message {}
 
     /// Asks the sender of a rolling snapshot, and the leader, to keep the entries behind an offset.
-    record Awaits(long epoch, long offset) implements Message {
-        @Override
-        public int levelNeeded() {
-            return FeatureLevel.ROLLING_SNAPSHOTS;
-        }
-    }
+    record Awaits(long epoch, long offset) implements Message {}
 
     /// Gives up all leases that the receiver has granted for this partition, until the reign ends. Sent by a leader
     /// that is ready to hand over.

@@ -2,7 +2,6 @@ package io.quorate.core.log;
 
 import io.quorate.core.commitlog.DiskState;
 import io.quorate.core.identity.Distances;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 
 /// Sends messages to the replicas on other nodes. The messages of one turn leave together; each may be lost.
@@ -15,11 +14,6 @@ public interface Peers {
 
     default Distances distances() {
         return Distances.NONE;
-    }
-
-    /// The feature level of the program on a node.
-    default int level(NodeId node) {
-        return FeatureLevel.FIRST;
     }
 
     /// False if the failure detector suspects a node.

@@ -1,11 +1,10 @@
 package io.quorate.core.log;
 
-import io.quorate.core.identity.Versioned;
 import java.util.List;
 
 /// Messages between the shards of two nodes, about all their partitions at once. Each may be lost, repeated, late and
 /// out of order.
-public sealed interface ShardMessage extends Framed, Versioned {
+public sealed interface ShardMessage extends Framed {
     /// Number of changes to a shard's promises in one run of its process.
     ///
     /// @param start start number of that process; counts of different runs cannot be compared

@@ -1,6 +1,5 @@
 package io.quorate.core.log;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -22,10 +21,6 @@ public record SnapshotId(ProcessId sender, long number) {
     /// True if the chunks of both fit together. Those of rolling snapshots do, whoever sends them.
     boolean fits(SnapshotId other) {
         return equals(other) || isRolling() && other.isRolling();
-    }
-
-    int levelNeeded() {
-        return isRolling() ? FeatureLevel.ROLLING_SNAPSHOTS : FeatureLevel.FIRST;
     }
 
     /// Appends the encoded name to a sink.

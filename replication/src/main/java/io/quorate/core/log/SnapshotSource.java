@@ -1,6 +1,5 @@
 package io.quorate.core.log;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.rule.Fault;
@@ -72,7 +71,7 @@ final class SnapshotSource {
 
     /// Offers a snapshot to a node whose log ends before the first entry that this log has in memory.
     void offer(NodeId to, long epoch) {
-        if (snapshots.rolls() && peers.level(to) >= FeatureLevel.ROLLING_SNAPSHOTS && rules.hold(Rule.SNAPSHOT_ROLLS)) {
+        if (snapshots.rolls() && rules.hold(Rule.SNAPSHOT_ROLLS)) {
             peers.send(
                     to,
                     new Message.Offer(epoch, new Snapshot(SnapshotId.rolling(self), log.coverage(log.committed(), 0))));

@@ -19,9 +19,4 @@ public record ClockReading(long offsetMicros, long errorMicros, Optional<Drift> 
     public boolean exceeds(long allowedMicros) {
         return Math.abs(offsetMicros) - errorMicros > allowedMicros;
     }
-
-    /// The same reading with a larger bound.
-    public ClockReading widenedBy(long micros) {
-        return new ClockReading(offsetMicros, errorMicros + micros, drift);
-    }
 }

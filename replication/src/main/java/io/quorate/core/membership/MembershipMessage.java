@@ -1,12 +1,11 @@
 package io.quorate.core.membership;
 
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.identity.Versioned;
 import java.util.List;
 import java.util.Optional;
 
 /// Messages of the failure detector.
-public sealed interface MembershipMessage extends Versioned {
+public sealed interface MembershipMessage {
     /// Shows that the sender is alive. Each node sends one to every other node in each heartbeat interval.
     ///
     /// @param own the sender's own row, with its current incarnation; in a large cluster mostly [Row#brief]

@@ -19,11 +19,6 @@ final class Admissions {
 
     private String refusedName = "";
 
-    /// When this node has first and last asked to join as a front end.
-    private OptionalLong firstAskedNanos = OptionalLong.empty();
-
-    private long lastAskedNanos;
-
     /// Gives a node that restarts, or returns with an empty folder, the weight that it had. Only [Change.Weighed]
     /// changes a weight, after the checks that it needs.
     static Change keepingWeight(Change proposed, Members members) {
@@ -54,23 +49,11 @@ final class Admissions {
         return false;
     }
 
-    /// Notes that this node asks to join.
-    void ask(Newcomer self, long nowNanos) {
-        if (self.isFrontEnd() && firstAskedNanos.isEmpty()) firstAskedNanos = OptionalLong.of(nowNanos);
-        lastAskedNanos = nowNanos;
-    }
-
     List<String> alarms(long nowNanos) {
         List<String> alarms = new ArrayList<>();
         if (refusedNanos.isPresent() && nowNanos - refusedNanos.getAsLong() < PATIENCE_NANOS) {
             alarms.add(refusedName + " cannot join, because a cluster has at most " + Membership.MEMBERS_MAX
                     + " nodes: stop it, or remove another one");
-        }
-        if (firstAskedNanos.isPresent()
-                && lastAskedNanos - firstAskedNanos.getAsLong() >= PATIENCE_NANOS
-                && nowNanos - lastAskedNanos < PATIENCE_NANOS) {
-            alarms.add("this node has not been admitted as a front end: weight=0 needs this release on all nodes, and"
-                    + " `quorate upgrade finish`");
         }
         return alarms;
     }

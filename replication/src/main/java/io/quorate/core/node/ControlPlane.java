@@ -157,11 +157,6 @@ final class ControlPlane {
         }
 
         @Override
-        public boolean hearsAll() {
-            return metadata().members().present().stream().allMatch(node -> node.equals(self.node()) || isHeard(node));
-        }
-
-        @Override
         public void propose(Change change) {
             ControlPlane.this.propose(change);
         }

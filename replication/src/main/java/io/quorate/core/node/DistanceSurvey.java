@@ -2,7 +2,6 @@ package io.quorate.core.node;
 
 import io.quorate.core.control.Metadata;
 import io.quorate.core.identity.Distances;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.membership.Membership;
 import io.quorate.core.rule.Rule;
@@ -16,10 +15,8 @@ import java.util.function.Function;
 record DistanceSurvey(NodeId self, Membership membership, Rules rules) {
     /// @param members those that the cluster has, or is being formed with
     Distances of(Metadata metadata, Collection<NodeId> members) {
-        // An older program could not take part in what regions are used for.
         Function<NodeId, String> regionOf = node -> metadata.members()
                 .find(node)
-                .filter(_ -> metadata.level() >= FeatureLevel.REGIONS)
                 .map(member -> member.description().region())
                 .orElse("");
         // A node that the metadata do not name yet knows no regions.

@@ -7,7 +7,6 @@ import io.quorate.core.control.Members;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.Outage;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.membership.Membership;
@@ -104,7 +103,7 @@ public final class Health {
             turns.add(now, late - periodNanos);
         tickedNanos = now;
         namesakes.tick(system.metadata().members(), now, proposer);
-        if (now - reportedNanos < REPORT_NANOS || system.metadata().level() < FeatureLevel.REPAIR) return;
+        if (now - reportedNanos < REPORT_NANOS) return;
         reportedNanos = now;
         system.leader()
                 .ifPresent(
@@ -202,7 +201,6 @@ public final class Health {
 
     /// The change by which this node becomes a member.
     Change arrival(Newcomer newcomer) {
-        admissions.ask(newcomer, env.monotonicNanos());
         return former.<Change>map(identity -> new Change.Reborn(newcomer.holdingData(), identity))
                 .orElse(new Change.Joined(newcomer));
     }
@@ -226,8 +224,7 @@ public final class Health {
     /// As above, for a node that would give up a copy of its folder on this one's word. A new process counts every node
     /// as alive, so this needs proof: current metadata, and the heartbeats of the other nodes.
     public boolean canRebuild(NodeId node) {
-        return system.metadata().level() >= FeatureLevel.REPAIR
-                && system.hasAllUntil(env.monotonicNanos() - METADATA_AGE_NANOS_MAX)
+        return system.hasAllUntil(env.monotonicNanos() - METADATA_AGE_NANOS_MAX)
                 && canDoWithout(
                         node,
                         other -> other.equals(self)

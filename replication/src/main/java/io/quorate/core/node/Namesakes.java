@@ -5,7 +5,6 @@ import io.quorate.core.control.Member;
 import io.quorate.core.control.Members;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Newcomer;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,13 +55,9 @@ final class Namesakes {
         }
         Waiting its = waiting.getOrDefault(id, new Waiting(former, nowNanos, nowNanos));
         waiting.put(id, new Waiting(its.former(), its.firstNanos(), nowNanos));
-        return nowNanos - its.firstNanos() >= WAIT_NANOS && mayReplace(former, metadata)
+        return nowNanos - its.firstNanos() >= WAIT_NANOS && isDispensable.test(former.id())
                 ? new Change.Reborn(newcomer, former.id())
                 : proposed;
-    }
-
-    private boolean mayReplace(Member former, Metadata metadata) {
-        return metadata.level() >= FeatureLevel.REPAIR && isDispensable.test(former.id());
     }
 
     /// Gives a share of the data to each node that has joined because an operator has removed its namesake.
@@ -80,8 +75,7 @@ final class Namesakes {
         List<String> alarms = new ArrayList<>();
         for (Waiting its : waiting.values()) {
             Member former = its.former();
-            // A controller of an older release replaces nobody.
-            long patienceNanos = mayReplace(former, metadata) ? GONE_NANOS : WAIT_NANOS;
+            long patienceNanos = isDispensable.test(former.id()) ? GONE_NANOS : WAIT_NANOS;
             if (its.lastNanos() - its.firstNanos() < patienceNanos
                     || !metadata.members().isPresent(former.id())) continue;
             String name = former.description().name();

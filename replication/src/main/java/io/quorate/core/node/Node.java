@@ -9,7 +9,6 @@ import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
-import io.quorate.core.identity.Versioned;
 import io.quorate.core.membership.Membership;
 import io.quorate.core.membership.MembershipCodec;
 import io.quorate.core.membership.MembershipMessage;
@@ -439,7 +438,7 @@ public final class Node {
     }
 
     private void send(NodeId to, MembershipMessage message) {
-        put(ShardId.first(to), MEMBERSHIP, message, sink -> MembershipCodec.encode(message, sink));
+        put(ShardId.first(to), MEMBERSHIP, sink -> MembershipCodec.encode(message, sink));
     }
 
     private void send(ShardId to, ControlMessage message) {
@@ -447,7 +446,7 @@ public final class Node {
             env.schedule(0, () -> receive(to, message));
             return;
         }
-        put(to, CONTROL, message, sink -> ControlCodec.encode(message, sink));
+        put(to, CONTROL, sink -> ControlCodec.encode(message, sink));
     }
 
     /// The node's heartbeat, for another thread to send while this one is busy. First shard.
@@ -462,8 +461,7 @@ public final class Node {
         return frame.toByteArray();
     }
 
-    private void put(ShardId to, int kind, Versioned message, Consumer<ByteSink> body) {
-        if (!to.node().equals(self) && !replicas.isRead(to.node(), message)) return;
+    private void put(ShardId to, int kind, Consumer<ByteSink> body) {
         put(replicas.outbox().urgentlyTo(to), kind, body);
         replicas.endTurnSoon();
     }

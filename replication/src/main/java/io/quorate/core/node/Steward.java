@@ -3,6 +3,7 @@ package io.quorate.core.node;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.Condition;
 import io.quorate.core.control.Member;
+import io.quorate.core.control.Members;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Move;
 import io.quorate.core.control.MoveCopies;
@@ -149,7 +150,7 @@ final class Steward implements ClusterSight {
     }
 
     private int level(NodeId node) {
-        return node.equals(self.node()) ? FeatureLevel.NEWEST : env.level(node);
+        return node.equals(self.node()) ? setup.newcomer().description().level() : env.level(node);
     }
 
     private boolean isAlive(NodeId node) {
@@ -250,7 +251,17 @@ final class Steward implements ClusterSight {
         introduce();
         skewMicros = membership.skewMicros(setup.config().quorum().skewMax().toMillis() * MICROS_PER_MILLI);
         briefer.tick(setup.config().controlInterval().toNanos());
-        raiseShards();
+        if (metadata().isOutdated()) raiseLevel();
+        else raiseShards();
+    }
+
+    /// Has an outdated cluster raised. A majority suffices, or a cluster with a dead member would never serve again.
+    private void raiseLevel() {
+        Members members = metadata().members();
+        if (members.level() >= FeatureLevel.PREVIOUS) proposer.accept(new Change.Raised(FeatureLevel.PREVIOUS));
+        // The last release cannot read this proposal. A node that is alive is about to name its new program.
+        else if (system.isServing() && members.older(FeatureLevel.PREVIOUS).noneMatch(this::isAlive))
+            proposer.accept(new Change.RaisedByMajority());
     }
 
     /// Has the cluster use more shards once all its nodes run them.
@@ -258,10 +269,7 @@ final class Steward implements ClusterSight {
         Metadata metadata = system.metadata();
         if (!system.isServing()
                 || metadata.members().shardCount() <= metadata.shards().count()) return;
-        proposer.accept(
-                metadata.level() < FeatureLevel.SHARDS
-                        ? new Change.Raised(FeatureLevel.SHARDS)
-                        : new Change.ShardsRaised(metadata.members().shardCount()));
+        proposer.accept(new Change.ShardsRaised(metadata.members().shardCount()));
     }
 
     void decide() {
@@ -355,7 +363,7 @@ final class Steward implements ClusterSight {
         }
     }
 
-    /// False for a proposal that a later change may have overtaken. Below [FeatureLevel#SAFE_DEFAULTS], the metadata
+    /// False for a proposal that a later change may have overtaken. Before `upgrade finish`, the metadata
     /// would take a late report on an abandoned table's change for the report that its keys are deleted.
     private boolean isCurrent(Change change, OptionalLong seen) {
         if (!(change instanceof Change.TableClosed)) return seen.orElse(membersIndex) >= membersIndex;
@@ -364,7 +372,7 @@ final class Steward implements ClusterSight {
     }
 
     /// Gives a move up in place of making it, if its keys would lose copies (M9). A refusal would leave the source
-    /// frozen. The log is settled, so the change is applied to these very metadata, also by older releases.
+    /// frozen. The log is settled, so the change is applied to these very metadata, also by the last release.
     private Change keepingCopies(Change change) {
         if (!(change instanceof Change.SpanMoved(Move move)) || !rules.hold(Rule.MOVE_KEEPS_COPIES)) return change;
         var copies = new MoveCopies(
@@ -400,7 +408,7 @@ final class Steward implements ClusterSight {
         boolean hasOtherPolicy =
                 !after.placements().policy().equals(before.placements().policy());
         if (after.index() != before.index() + 1 || hasOtherMembers || hasOtherPolicy) membersIndex = after.index();
-        if (before.level() != after.level() || hasOtherMembers) measureDistances();
+        if (hasOtherMembers) measureDistances();
         loop.changed(before, after);
         if (hasOtherMembers) meet(after.members().present());
     }

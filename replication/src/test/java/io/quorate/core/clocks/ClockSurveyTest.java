@@ -32,7 +32,7 @@ class ClockSurveyTest {
         ClockTable table = nodes.ask(asked);
         for (var from : nodes.all) {
             for (var to : nodes.all) {
-                if (from == to || from.isOlder) continue;
+                if (from == to) continue;
                 ClockReading reading = table.reading(from.id, to.id).orElseThrow();
                 long driftMicros =
                         Math.abs(to.driftPpm - from.driftPpm) * (nodes.nowNanos() - beganNanos) / 1_000_000_000;
@@ -144,22 +144,6 @@ class ClockSurveyTest {
         assertThat(table.leadMicros(N2, N1, ALLOWED_MICROS).orElseThrow()).isPositive();
         assertThat(table.wrongByMicros(N1, ALLOWED_MICROS)).isEmpty();
         assertThat(table.wrongByMicros(N2, ALLOWED_MICROS)).isEmpty();
-    }
-
-    @Test
-    void anOlderNodeIsNamedAndMeasuredByTheOthersDespiteItsWholeMilliseconds() {
-        nodes.node(3).isOlder = true;
-        nodes.node(3).aheadMicros = TEN_MINUTES_MICROS;
-
-        for (int round = 0; round < 10; round++) {
-            nodes.node(3).aheadMicros += 100;
-            ClockTable table = checked(1);
-
-            assertThat(table.older()).containsExactly(N3);
-            assertThat(table.answers()).containsOnlyKeys(N1, N2);
-            assertThat(table.isSilent(N3)).isFalse();
-            assertThat(table.wrongByMicros(N3, ALLOWED_MICROS)).isPresent();
-        }
     }
 
     @Test

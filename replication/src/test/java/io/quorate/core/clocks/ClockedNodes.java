@@ -1,6 +1,5 @@
 package io.quorate.core.clocks;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -9,6 +8,7 @@ import io.quorate.core.membership.MembershipConfig;
 import io.quorate.core.membership.MembershipEnv;
 import io.quorate.core.membership.MembershipMessage;
 import io.quorate.core.membership.Verdict;
+import io.quorate.core.rpc.Timers;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -27,7 +27,7 @@ final class ClockedNodes {
 
     private record Event(long atNanos, long number, Runnable task) {}
 
-    final class Node implements MembershipEnv, ClockSurvey.Env {
+    final class Node implements MembershipEnv, Timers {
         final NodeId id;
         final Membership membership;
         final ClockSurvey survey;
@@ -40,7 +40,6 @@ final class ClockedNodes {
 
         long jitterNanos = MILLI / 10;
         boolean isDown;
-        boolean isOlder;
 
         /// Number of the next messages of this node's survey that are lost.
         int lossCount;
@@ -58,8 +57,7 @@ final class ClockedNodes {
 
         @Override
         public long wallMicros() {
-            long micros = trueWallMicros();
-            return isOlder ? Math.floorDiv(micros, 1_000) * 1_000 : micros;
+            return trueWallMicros();
         }
 
         long trueWallMicros() {
@@ -69,11 +67,6 @@ final class ClockedNodes {
         @Override
         public void schedule(long delayNanos, Runnable task) {
             events.add(new Event(nowNanos + delayNanos, ++lastNumber, task));
-        }
-
-        @Override
-        public int level(NodeId other) {
-            return node(other.value()).isOlder ? FeatureLevel.FIRST : FeatureLevel.NEWEST;
         }
 
         @Override

@@ -2,7 +2,6 @@ package io.quorate.core.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rules;
@@ -21,7 +20,7 @@ class BalancerTest {
             new Partitioning(16),
             IntStream.rangeClosed(1, 3)
                     .mapToObj(Samples::newcomer)
-                    .map(its -> new Newcomer(its.process(), its.description().at(FeatureLevel.MOVES)))
+                    .map(its -> new Newcomer(its.process(), its.description().at(FormerLevels.MOVES)))
                     .toList(),
             Preset.STRONG.table("default")));
 

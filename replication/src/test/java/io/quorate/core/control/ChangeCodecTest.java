@@ -104,6 +104,7 @@ class ChangeCodecTest {
                 new Change.PlacementSpread(3, Spreading.BY_LOAD),
                 new Change.HandedOver(new PartitionId(PartitionId.LEADERLESS_MIN, 1), 7, node(1)),
                 new Change.ShardsRaised(4),
+                new Change.RaisedByMajority(),
                 new Change.Raised(3));
     }
 

@@ -36,12 +36,12 @@ final class ControllerStorm {
         }
         world = new ControllerWorld(
                 rules, Founding.formed(7, new Partitioning(8), newcomers, Preset.STRONG.table("default")));
-        world.make(new Change.Raised(FeatureLevel.NEWEST));
+        world.make(new Change.Raised(FeatureLevel.CURRENT));
     }
 
     private static Newcomer newcomer(int number) {
         Newcomer old = Samples.newcomer(number);
-        return new Newcomer(old.process(), old.description().at(FeatureLevel.NEWEST));
+        return new Newcomer(old.process(), old.description().at(FeatureLevel.CURRENT));
     }
 
     ControllerWorld world() {

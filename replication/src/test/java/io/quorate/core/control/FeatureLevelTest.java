@@ -9,19 +9,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.Partitioning;
-import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Preset;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /// Clusters whose nodes run programs of different levels.
 class FeatureLevelTest {
-    private static final int NEW = FeatureLevel.NEWEST + 1;
+    private static final int NEW = FeatureLevel.CURRENT + 1;
 
     private static Newcomer newcomer(ProcessId process, int level) {
         Newcomer usual = Samples.newcomer(process, "");
@@ -41,39 +38,21 @@ class FeatureLevelTest {
         return apply(metadata, new Change.Started(newcomer(new ProcessId(node(number), start), level)));
     }
 
-    /// Decisions of a controller that needs a level.
-    private static List<Change> raises(Metadata metadata, int levelNeeded) {
-        var config = new ControllerConfig(0, 1, 1, 1, 1, levelNeeded);
-        var seen = new Observations(new TreeSet<>(), new TreeMap<>());
-        return new Controller(config, Rules.ALL, 0)
-                .decide(0, metadata, seen).changes().stream()
-                        .filter(Change.Raised.class::isInstance)
-                        .toList();
-    }
-
     @Test
     void aNodeThatSaysNoLevelHasTheFirst() {
-        assertThat(Samples.newcomer(1).description().level()).isEqualTo(FeatureLevel.FIRST);
+        assertThat(Samples.newcomer(1).description().level()).isEqualTo(0);
         assertThat(newcomer(process(1), 7).description().level()).isEqualTo(7);
-        assertThat(newcomer(process(1), 7).description().at(0))
-                .isEqualTo(Samples.newcomer(1).description());
     }
 
     @Test
-    void aClusterIsRaisedOnceTheLastNodeIsUpgraded() {
+    void aClusterCanBeRaisedOnceTheLastNodeIsUpgraded() {
         Metadata mixed = upgraded(cluster(0, 0, 0), 1, NEW);
         mixed = upgraded(mixed, 2, NEW);
-        assertThat(raises(mixed, NEW)).isEmpty();
         assertThat(refusal(mixed, new Change.Raised(NEW)))
                 .isEqualTo("a node knows only feature level 0: upgrade it first");
         Metadata all = upgraded(mixed, 3, NEW);
-        assertThat(raises(all, NEW)).containsExactly(new Change.Raised(NEW));
-        assertThat(raises(all, 0))
-                .as("nothing needs it, and the way back stays open")
-                .isEmpty();
         Metadata raised = apply(all, new Change.Raised(NEW));
         assertThat(raised.level()).isEqualTo(NEW);
-        assertThat(raises(raised, NEW)).isEmpty();
         assertThat(refusal(raised, new Change.Raised(NEW)))
                 .isEqualTo("the cluster is at feature level " + NEW + " already");
     }
@@ -81,7 +60,7 @@ class FeatureLevelTest {
     @Test
     void aNodeThatWasRemovedHoldsNobodyUp() {
         Metadata without = apply(cluster(NEW, NEW, 0), new Change.Removed(node(3)));
-        assertThat(raises(without, NEW)).containsExactly(new Change.Raised(NEW));
+        assertThat(apply(without, new Change.Raised(NEW)).level()).isEqualTo(NEW);
     }
 
     @Test
@@ -94,15 +73,21 @@ class FeatureLevelTest {
         assertThat(upgraded(raised, 2, NEW + 1).level()).isEqualTo(NEW);
     }
 
-    /// The encoding of a cluster that was never raised is that of the first release.
     @Test
     void theLevelIsPartOfTheMetadata() {
         Metadata first = upgraded(upgraded(cluster(0, 0), 1, NEW), 2, NEW);
         assertThat(decoded(encoded(first))).isEqualTo(first);
         Metadata raised = apply(first, new Change.Raised(NEW));
         assertThat(decoded(encoded(raised))).isEqualTo(raised);
-        assertThat(encoded(apply(first, new Change.Raised(FeatureLevel.MOVES - 1))))
-                .hasSize(encoded(first).length + 1);
+    }
+
+    @Test
+    void onlyAnOutdatedClusterIsRaisedWithoutItsOlderMembers() {
+        Metadata raised = apply(cluster(NEW, NEW, 0), new Change.RaisedByMajority());
+        assertThat(raised.isCurrent()).isTrue();
+        assertThat(raised.runsCurrent()).isTrue();
+        assertThat(refusal(cluster(NEW, FeatureLevel.PREVIOUS), new Change.RaisedByMajority()))
+                .isEqualTo("the cluster is at feature level " + FeatureLevel.PREVIOUS + " already");
     }
 
     private static byte[] encoded(Metadata metadata) {

@@ -21,7 +21,7 @@ class FrontEndsTest {
 
     private static Newcomer newcomer(int number, String zone, int weight) {
         Newcomer usual = Samples.newcomer(process(number), zone);
-        return new Newcomer(usual.process(), usual.description().at(FeatureLevel.NEWEST)).weighing(weight);
+        return new Newcomer(usual.process(), usual.description().at(FeatureLevel.CURRENT)).weighing(weight);
     }
 
     /// @param zones a letter for each node; a capital one stands for a front end

@@ -2,7 +2,6 @@ package io.quorate.core.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.GatherMode;
 import io.quorate.core.partition.Partitioning;
@@ -38,7 +37,7 @@ class LayoutPlannerTest {
     private static Metadata cluster(int nodeCount, LayoutPolicy policy) {
         List<Newcomer> founders = IntStream.rangeClosed(1, nodeCount)
                 .mapToObj(Samples::newcomer)
-                .map(its -> new Newcomer(its.process(), its.description().at(FeatureLevel.GATHERING)))
+                .map(its -> new Newcomer(its.process(), its.description().at(FormerLevels.GATHERING)))
                 .toList();
         return Founding.metadata(Founding.formed(7, new Partitioning(2), founders, Preset.STRONG.table("default"))
                 .beginningWith(policy));

@@ -44,9 +44,10 @@ final class MetadataJudge {
     void judge(Metadata before, Change change, Metadata after, Rules rules) {
         if (after.index() != before.index() + 1) broken("the index does not count the changes");
         if (after.level() < before.level()) broken("the cluster forgot its level");
-        if (after.members().level() < after.level()) broken("a node cannot read what the cluster decides");
+        if (after.members().level() < after.level() && !(change instanceof Change.RaisedByMajority))
+            broken("a node cannot read what the cluster decides");
         switch (change) {
-            case Change.OfRepair _, Change.PipelineOrderSet _ -> {}
+            case Change.OfRepair _, Change.PipelineOrderSet _, Change.RaisedByMajority _ -> {}
             case Change.Formed formed -> {
                 formed.founders().forEach(founder -> started(founder.process()));
                 for (int i = 0; i < formed.partitionCount(); i++) {

@@ -66,7 +66,7 @@ final class MetadataStorm {
 
     /// Relocates a table with a change feed, and releases the placement that it has left, twice.
     private Optional<String> runFeed() {
-        apply(formed(FeatureLevel.FEEDS));
+        apply(formed(FeatureLevel.PREVIOUS));
 
         Table table = TableOptions.created("fed", List.of("changes=1h"));
         Table moved = table.with(Division.ONE);
@@ -84,7 +84,7 @@ final class MetadataStorm {
         for (Placement placement : metadata.placements().byId().values()) {
             for (int i = 0; i < placement.partitions().size(); i++) {
                 PartitionState state = placement.partitions().get(i);
-                var leader = new ProcessId(state.current().nodes().getFirst(), FeatureLevel.FEEDS);
+                var leader = new ProcessId(state.current().nodes().getFirst(), FeatureLevel.PREVIOUS);
                 apply(new Change.EpochGiven(
                         new PartitionId(placement.id(), i), state.epoch() + 1, leader, state.current()));
             }
@@ -94,7 +94,7 @@ final class MetadataStorm {
 
     /// Changes the layout of a cluster that has begun whole, and sends each change twice.
     private Optional<String> runWhole() {
-        apply(formed(FeatureLevel.GATHERING).beginningWith(LayoutPolicy.USUAL));
+        apply(formed(FormerLevels.GATHERING).beginningWith(LayoutPolicy.USUAL));
         changeLayout();
         changeLayout();
         return judge.verdict();
@@ -118,7 +118,7 @@ final class MetadataStorm {
 
     /// Marks and replaces nodes, and lets the replicas of a leaderless partition leave as absent ones.
     private void repair() {
-        apply(new Change.Raised(FeatureLevel.REPAIR));
+        apply(new Change.Raised(FormerLevels.REPAIR));
         List<Condition> conditions = List.of(Condition.values());
         for (int step = 0; step < 30; step++) {
             apply(new Change.RepairTimeSet(random.nextInt(3) - 1));
@@ -148,7 +148,7 @@ final class MetadataStorm {
 
     /// Moves spans between any partitions, and sends each change twice.
     private void moveSpans() {
-        apply(new Change.Raised(FeatureLevel.MOVES));
+        apply(new Change.Raised(FormerLevels.MOVES));
         for (int step = 0; step < 20; step++) {
             int placement = metadata.placements().byId().firstKey();
             Supplier<PartitionId> any = () -> new PartitionId(placement, random.nextInt(PARTITIONS + 2));
@@ -183,26 +183,25 @@ final class MetadataStorm {
         }
     }
 
-    /// Sets the order of pipelines, before and after the upgrade that allows it.
+    /// Sets the order of pipelines, the layout and the weights, each at the level that brought it.
     private void orderPipelines() {
-        apply(new Change.PipelineOrderSet(PipelineOrder.CONNECTION));
         for (NodeId node : metadata.members().byId().keySet())
             apply(new Change.Started(
-                    newcomer(new ProcessId(node, FeatureLevel.ONE_REDIS)).running(4)));
-        apply(new Change.Raised(FeatureLevel.ONE_REDIS));
-        apply(new Change.PipelineOrderSet(PipelineOrder.CONNECTION));
+                    newcomer(new ProcessId(node, FormerLevels.ONE_REDIS)).running(4)));
+        apply(new Change.Raised(FormerLevels.ONE_REDIS));
+        if (metadata.level() >= FormerLevels.ONE_REDIS) apply(new Change.PipelineOrderSet(PipelineOrder.CONNECTION));
         changeLayout();
         for (NodeId node : metadata.members().byId().keySet())
             apply(new Change.Started(
-                    newcomer(new ProcessId(node, FeatureLevel.GATHERING)).running(4)));
-        apply(new Change.Raised(FeatureLevel.GATHERING));
+                    newcomer(new ProcessId(node, FormerLevels.GATHERING)).running(4)));
+        apply(new Change.Raised(FormerLevels.GATHERING));
         changeLayout();
         changeWeights();
         for (NodeId node : metadata.members().byId().keySet())
-            apply(new Change.Started(
-                    newcomer(new ProcessId(node, FeatureLevel.WEIGHTS)).running(4)));
-        apply(new Change.Raised(FeatureLevel.WEIGHTS));
+            apply(new Change.Started(newcomer(new ProcessId(node, 14)).running(4)));
+        apply(new Change.Raised(14));
         changeWeights();
+        for (int step = 0; step < 2; step++) apply(new Change.RaisedByMajority());
     }
 
     private void changeWeights() {
@@ -222,15 +221,15 @@ final class MetadataStorm {
     /// Restarts the nodes with more shards, and asks for numbers that not all of them may run.
     private void raiseShards() {
         for (NodeId node : metadata.members().byId().keySet()) {
-            Newcomer again = newcomer(new ProcessId(node, FeatureLevel.SHARDS + 1));
+            Newcomer again = newcomer(new ProcessId(node, FormerLevels.SHARDS + 1));
             apply(new Change.Started(again.running(2 + random.nextInt(3))));
         }
-        apply(new Change.Raised(FeatureLevel.SHARDS));
+        apply(new Change.Raised(FormerLevels.SHARDS));
         for (int step = 0; step < 3; step++) apply(new Change.ShardsRaised(random.nextInt(5)));
     }
 
     private void rewindTime() {
-        apply(new Change.Raised(FeatureLevel.ERAS));
+        apply(new Change.Raised(4));
         for (int step = 0; step < 3; step++) {
             apply(new Change.TimeRewound(HybridTime.eraMillis(HybridTime.inEra(random.nextInt(3), step))));
         }
@@ -241,7 +240,7 @@ final class MetadataStorm {
         for (NodeId node : metadata.members().byId().keySet()) {
             apply(new Change.Started(newcomer(new ProcessId(node, 9))));
         }
-        apply(new Change.Raised(FeatureLevel.USERS));
+        apply(new Change.Raised(3));
         for (int step = 0; step < 6; step++) {
             var written = new TreeMap<>(Map.of("u" + random.nextInt(3), "on ~" + step));
             List<String> removed = List.of("u" + random.nextInt(3));
@@ -251,7 +250,7 @@ final class MetadataStorm {
 
     /// Changes libraries, also from versions that are outdated.
     private void changeLibraries() {
-        apply(new Change.Raised(FeatureLevel.LIBRARIES));
+        apply(new Change.Raised(FormerLevels.LIBRARIES));
         for (int step = 0; step < 6; step++) {
             var written = new TreeMap<>(Map.of("l" + random.nextInt(3), new LibraryList.Code(new byte[step])));
             long version = random.nextInt(3);
@@ -261,7 +260,7 @@ final class MetadataStorm {
 
     /// Sends the pieces of two rival changes in any order, also twice.
     private void uploadLibraries() {
-        apply(new Change.Raised(FeatureLevel.LIBRARY_PIECES));
+        apply(new Change.Raised(5));
         long version = metadata.libraries().version();
         for (int step = 0; step < 10; step++) {
             int wish = 1 + random.nextInt(2);

@@ -33,11 +33,15 @@ class MetadataStormTest {
     void everyKindOfChangeIsMadeAndRefusedInTheStorm() {
         Map<String, Integer> counts = new TreeMap<>();
         for (long seed = 1; seed <= 50; seed++) MetadataStorm.run(seed, Rules.ALL, counts);
-        for (Class<?> kind : Samples.kindsOfChange()) {
-            assertThat(counts).containsKey(kind.getSimpleName() + " Changed");
-            if (kind == Change.Formed.class) continue; // made once, at the beginning
-            assertThat(counts).containsKey(kind.getSimpleName() + " Refused");
-        }
+        List<String> kinds =
+                Samples.kindsOfChange().stream().map(Class::getSimpleName).toList();
+        assertThat(kinds)
+                .filteredOn(kind -> !counts.containsKey(kind + " Changed"))
+                .isEmpty();
+        // The cluster is formed once, at the beginning, and settings can always be set.
+        assertThat(kinds)
+                .filteredOn(kind -> !counts.containsKey(kind + " Refused"))
+                .containsExactlyInAnyOrder("Formed", "GatherModeSet", "PipelineOrderSet");
     }
 
     @Test

@@ -26,7 +26,7 @@ class OutageTest {
 
     private static Newcomer newcomer(int number) {
         return new Newcomer(
-                process(number), Samples.newcomer(number).description().at(FeatureLevel.OUTAGES));
+                process(number), Samples.newcomer(number).description().at(FeatureLevel.CURRENT));
     }
 
     private static Table table(String name, String... options) {
@@ -132,7 +132,7 @@ class OutageTest {
         assertThat(refusal(metadata, new Change.Rebuilt(PARTITION, 1, process(2))))
                 .contains("has no replica");
         metadata = apply(metadata, rebuilt);
-        assertThat(metadata.level()).isEqualTo(FeatureLevel.OUTAGES);
+        assertThat(metadata.level()).isEqualTo(FeatureLevel.CURRENT);
         PartitionState state = metadata.placements().find(PARTITION).orElseThrow();
         assertThat(state.current()).isEqualTo(replicas(1));
         assertThat(state.epoch()).isEqualTo(Lineage.after(1));

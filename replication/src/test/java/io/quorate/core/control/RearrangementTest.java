@@ -49,13 +49,13 @@ class RearrangementTest {
     private Metadata upgraded(Map<String, String> settingsOfN2) {
         Metadata metadata = three;
         for (int number = 1; number <= 3; number++) {
-            Description its = newcomer(number).description().at(FeatureLevel.NEWEST);
+            Description its = newcomer(number).description().at(FeatureLevel.CURRENT);
             metadata = apply(
                     metadata,
                     new Change.Started(new Newcomer(
                             new ProcessId(node(number), 2), number == 2 ? its.naming(settingsOfN2) : its)));
         }
-        metadata = apply(metadata, new Change.Raised(FeatureLevel.FEEDS));
+        metadata = apply(metadata, new Change.Raised(FeatureLevel.PREVIOUS));
         assertThat(metadata.members().pipelineOrder()).isEqualTo(PipelineOrder.KEY);
         return metadata;
     }

@@ -54,8 +54,8 @@ class RecordLimitsTest {
 
     @Test
     void aLevelThatIsNoNumberCountsAsTheFirst() {
-        assertThat(withAddresses("peer=h:1", "level=new").level()).isEqualTo(FeatureLevel.FIRST);
-        assertThat(withAddresses("peer=h:1", "level=-3").level()).isEqualTo(FeatureLevel.FIRST);
+        assertThat(withAddresses("peer=h:1", "level=new").level()).isEqualTo(0);
+        assertThat(withAddresses("peer=h:1", "level=-3").level()).isEqualTo(0);
         assertThat(withAddresses("peer=h:1", "level=4").level()).isEqualTo(4);
     }
 
@@ -64,7 +64,7 @@ class RecordLimitsTest {
         var addresses = new Addresses(new Endpoint("h", 1), new Endpoint("h", 2), new Endpoint("h", 3));
         Description description = Description.ofThisProgram("n1", addresses, "z", 2);
         assertThat(Addresses.of(description)).contains(addresses);
-        assertThat(description.level()).isEqualTo(FeatureLevel.NEWEST);
+        assertThat(description.level()).isEqualTo(FeatureLevel.CURRENT);
     }
 
     @Test
@@ -124,8 +124,7 @@ class RecordLimitsTest {
 
     @Test
     void aControllerHasConsistentTimesAndLimits() {
-        var smallest = new ControllerConfig(0, 1, 0, 1, 0);
-        assertThat(smallest.level()).isEqualTo(FeatureLevel.NEEDED);
+        assertThat(new ControllerConfig(0, 1, 0, 1, 0).handOversMax()).isZero();
         assertRefused(() -> new ControllerConfig(-1, 1, 0, 1, 0), "fail after -1 ns");
         assertRefused(() -> new ControllerConfig(0, 0, 0, 1, 0), "take over within 0 ns");
         assertRefused(() -> new ControllerConfig(2, 1, 1, 1, 0), "steady after 1 ns");

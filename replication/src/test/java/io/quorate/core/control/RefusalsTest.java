@@ -166,7 +166,7 @@ class RefusalsTest {
         assertThat(apply(led, new Change.TableAltered(wide, 1, 0)).placements().of(wide.placement()))
                 .isPresent();
         Metadata shared = apply(led, new Change.TableCreated(table(3), led.index(), 0));
-        assertThat(refusal(shared, new Change.TableAltered(wide, 1, 0))).contains("before `quorate upgrade finish`");
+        assertThat(refusal(shared, new Change.TableAltered(wide, 1, 0))).contains("cannot move to other partitions");
         assertThat(refusal(led, new Change.TableDropped("default", true, 1, 0)))
                 .isEqualTo("table default cannot be dropped");
     }

@@ -98,7 +98,7 @@ class SetChangeTest {
                         Samples.newcomer(number)
                                 .description()
                                 .inRegion(regions[number - 1])
-                                .at(FeatureLevel.NEWEST)))
+                                .at(FeatureLevel.CURRENT)))
                 .toList();
         metadata = apply(
                 Metadata.EMPTY, Founding.formed(77, new Partitioning(1), founders, Preset.STRONG.table("default")));

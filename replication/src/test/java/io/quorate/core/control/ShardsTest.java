@@ -6,7 +6,6 @@ import static io.quorate.core.control.Samples.refusal;
 import static io.quorate.core.control.Samples.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.partition.Partitioning;
@@ -39,11 +38,11 @@ class ShardsTest {
     }
 
     private static Metadata cluster(int shardCount) {
-        return cluster(FeatureLevel.SHARDS, shardCount);
+        return cluster(FormerLevels.SHARDS, shardCount);
     }
 
     private static Metadata restarted(Metadata cluster, int number, int shardCount) {
-        return apply(cluster, new Change.Started(running(number, 2, FeatureLevel.SHARDS, shardCount)));
+        return apply(cluster, new Change.Started(running(number, 2, FormerLevels.SHARDS, shardCount)));
     }
 
     private static Metadata raised(Metadata cluster, int shardCount) {
@@ -124,20 +123,12 @@ class ShardsTest {
 
     @Test
     void foundersOfAnOlderLevelFormAClusterWithOneShard() {
-        assertThat(cluster(FeatureLevel.REPAIR, 4).shards()).isEqualTo(Shards.ONE);
+        assertThat(cluster(FormerLevels.REPAIR, 4).shards()).isEqualTo(Shards.ONE);
     }
 
     @Test
     void shardsSurviveEncoding() {
         for (Metadata cluster : List.of(cluster(1), cluster(2), raised(withLeaderless(cluster(2), "early"), 3)))
             assertThat(Metadata.decode(new ByteSource(encoded(cluster)))).isEqualTo(cluster);
-    }
-
-    @Test
-    void metadataWithOneShardKeepTheOlderEncoding() {
-        byte[] older = encoded(cluster(FeatureLevel.REPAIR, 1));
-        assertThat(older).startsWith(3, 1); // the version and the index
-        assertThat(encoded(cluster(1))).startsWith(3, 1).hasSameSizeAs(older);
-        assertThat(encoded(cluster(2))).startsWith(4);
     }
 }

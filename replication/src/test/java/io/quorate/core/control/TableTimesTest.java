@@ -43,7 +43,7 @@ class TableTimesTest {
                 plain.tables().with(left(TableTimes.NONE, 7, 900, true)),
                 plain.placements(),
                 plain.leaderless(),
-                FeatureLevel.WATERMARKS,
+                FeatureLevel.CURRENT,
                 plain.users(),
                 plain.libraries(),
                 plain.shards());

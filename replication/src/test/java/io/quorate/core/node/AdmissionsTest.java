@@ -48,12 +48,4 @@ class AdmissionsTest {
         assertThat(admissions.alarms(SECOND)).singleElement().asString().contains("n500", "at most 128");
         assertThat(admissions.alarms(60 * SECOND)).isEmpty();
     }
-
-    @Test
-    void aFrontEndThatIsNotAdmittedSaysWhyWhileItAsks() {
-        for (long second = 0; second <= 20; second++) admissions.ask(newcomer(1).weighing(0), second * SECOND);
-
-        assertThat(admissions.alarms(20 * SECOND)).singleElement().asString().contains("upgrade finish");
-        assertThat(admissions.alarms(60 * SECOND)).isEmpty();
-    }
 }

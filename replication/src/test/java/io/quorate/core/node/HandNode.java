@@ -14,6 +14,7 @@ import io.quorate.core.control.Founding;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.PartitionId;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -114,7 +115,8 @@ public final class HandNode implements NodeEnv {
 
     public static Newcomer newcomer(int number) {
         String name = "n" + number;
-        return new Newcomer(process(number), new Description(name, List.of(name + ":7000"), "", 1));
+        return new Newcomer(
+                process(number), new Description(name, List.of(name + ":7000"), "", 1).at(FeatureLevel.CURRENT));
     }
 
     /// A cluster of nodes named `n1`, `n2` and so on, with one partition.

@@ -2,11 +2,8 @@ package io.quorate.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.Description;
 import io.quorate.core.control.LibraryList;
 import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Newcomer;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.node.admin.LibraryRequests;
 import io.quorate.core.node.admin.LibraryRequests.Outcome;
 import io.quorate.core.node.admin.LibraryRequests.Plan;
@@ -19,7 +16,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -28,22 +24,12 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("three nodes with large libraries need most of the heap")
 class LibrariesStoryTest {
     private static final Duration LONG = Duration.ofSeconds(60);
-    private static final int RELEASED = 3;
     private static final Outcome DONE = new Outcome.Done();
 
-    private static Description at(int number, int level) {
-        return HandNode.newcomer(number).description().at(level);
-    }
-
-    private static NodeCluster cluster(IntUnaryOperator levels) {
-        var cluster = new NodeCluster(
-                3, 1, number -> new Newcomer(HandNode.process(number), at(number, levels.applyAsInt(number))));
+    private static NodeCluster cluster() {
+        var cluster = new NodeCluster(3, 1);
         cluster.runUntil(NodeCluster::isServing, LONG);
         return cluster;
-    }
-
-    private static NodeCluster cluster() {
-        return cluster(_ -> FeatureLevel.NEWEST);
     }
 
     /// Adds a library, which must be new: no change is planned again once it is made.
@@ -104,25 +90,6 @@ class LibrariesStoryTest {
         assertThat(names(cluster, 1)).containsExactlyInAnyOrderElementsOf(done);
     }
 
-    @Test
-    void anUpgradedClusterIsRaisedByTheFirstChangeThatAllNodesAreThereFor() {
-        NodeCluster cluster = cluster(number -> number == 3 ? RELEASED : FeatureLevel.NEWEST);
-        assertThat(change(cluster, 1, adding("a"))).isEqualTo(new Outcome.NotRaised());
-        cluster.restart(3, at(3, FeatureLevel.NEWEST));
-        cluster.runUntil(it -> it.isServing() && it.metadata(1).members().level() == FeatureLevel.NEWEST, LONG);
-        cluster.crash(3);
-        cluster.run(Duration.ofSeconds(5));
-        assertThat(change(cluster, 1, adding("a"))).isEqualTo(new Outcome.NotRaised());
-        cluster.restart(3);
-        cluster.run(Duration.ofSeconds(5));
-        assertThat(change(cluster, 1, _ -> null)).isEqualTo(DONE);
-        assertThat(cluster.metadata(1).level()).isEqualTo(RELEASED);
-        assertThat(cluster.metadata(1).libraries()).isEqualTo(LibraryList.NONE);
-        assertThat(change(cluster, 1, adding("a"))).isEqualTo(DONE);
-        assertThat(cluster.metadata(3).level()).isEqualTo(FeatureLevel.LIBRARIES);
-        assertThat(names(cluster, 3)).containsExactly("a");
-    }
-
     /// A source that is too large for one entry.
     private static byte[] large(long seed) {
         byte[] source = new byte[17 << 20];
@@ -136,13 +103,12 @@ class LibrariesStoryTest {
 
     @Test
     void largeChangesAtTwoNodesAtOnceBothArriveWhole() {
-        NodeCluster cluster = cluster(_ -> FeatureLevel.LIBRARY_PIECES);
+        NodeCluster cluster = cluster();
         List<Outcome> outcomes = new ArrayList<>();
         cluster.node(1).libraries().ask(adding("a", large(1)), outcomes::add);
         cluster.node(2).libraries().ask(adding("b", large(2)), outcomes::add);
         cluster.runUntil(_ -> outcomes.size() == 2, LONG);
         assertThat(outcomes).containsOnly(DONE);
-        assertThat(cluster.metadata(3).level()).isEqualTo(FeatureLevel.LIBRARY_PIECES);
         assertThat(cluster.metadata(3).libraries().byName().values())
                 .containsExactly(new LibraryList.Code(large(1)), new LibraryList.Code(large(2)));
         assertThat(pieceCount(cluster, 3)).isZero();
@@ -165,14 +131,6 @@ class LibrariesStoryTest {
         cluster.restart(1);
         cluster.runUntil(it -> !names(it, 1).isEmpty(), LONG);
         assertThat(cluster.metadata(1).libraries().byName().values()).containsExactly(new LibraryList.Code(large(2)));
-    }
-
-    @Test
-    void aClusterWithANodeThatKnowsNoPiecesTakesALargeChangeWhole() {
-        NodeCluster cluster = cluster(number -> number == 3 ? FeatureLevel.LIBRARIES : FeatureLevel.NEWEST);
-        assertThat(change(cluster, 1, adding("a", large(1)))).isEqualTo(DONE);
-        assertThat(cluster.metadata(3).level()).isEqualTo(FeatureLevel.LIBRARIES);
-        assertThat(names(cluster, 3)).containsExactly("a");
     }
 
     @Test

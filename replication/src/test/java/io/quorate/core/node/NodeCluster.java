@@ -14,7 +14,6 @@ import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Placement;
 import io.quorate.core.control.TableEntry;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
@@ -290,7 +289,7 @@ final class NodeCluster {
         @Override
         public int level(NodeId other) {
             Machine its = machines.get(other.value());
-            return its != null && its.isUp ? FeatureLevel.NEWEST : FeatureLevel.FIRST;
+            return its != null && its.isUp ? its.setup.newcomer().description().level() : 0;
         }
 
         @Override

@@ -7,7 +7,6 @@ import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Rearrangement;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Position;
@@ -18,7 +17,6 @@ import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Definition;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.TableCatalog;
-import io.quorate.core.time.HybridTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -206,27 +204,6 @@ class NodeStoryTest {
         cluster.node(1).members().ask(new Rearrangement.Add("n4"), _ -> {});
         cluster.run(A_WHILE);
         assertThat(cluster.node(1).membership().peerClocks().heard()).hasSize(3);
-    }
-
-    @Test
-    void aRewindThatHasToRaiseTheClusterNamesADeadSpare() {
-        runUntilServing();
-        cluster.join(4);
-        for (int node = 1; node <= 4; node++) {
-            cluster.run(A_WHILE);
-            cluster.restart(node, HandNode.newcomer(node).description().at(FeatureLevel.NEWEST));
-        }
-        cluster.run(A_WHILE);
-        cluster.crash(4);
-        var rewind = new Rearrangement.Rewind(HybridTime.eraMillis(HybridTime.inEra(1, 0)));
-        List<MemberRequests.Outcome> outcomes = new ArrayList<>();
-        for (Rearrangement wish : List.of(rewind, new Rearrangement.Remove("n4"), rewind)) {
-            cluster.run(A_WHILE);
-            cluster.node(1).members().ask(wish, outcomes::add);
-            cluster.run(A_WHILE);
-        }
-        assertThat(outcomes.getFirst()).asString().contains("Refused", "start or remove n4");
-        assertThat(outcomes.getLast()).isEqualTo(new MemberRequests.Outcome.Begun(Rearrangement.Rewind.DONE));
     }
 
     @Test

@@ -24,7 +24,7 @@ class UsersStoryTest {
     private static final Duration LONG = Duration.ofSeconds(60);
 
     private static Description newest(int number) {
-        return HandNode.newcomer(number).description().at(FeatureLevel.NEWEST);
+        return HandNode.newcomer(number).description().at(FeatureLevel.CURRENT);
     }
 
     private static NodeCluster cluster(IntFunction<Description> descriptions) {
@@ -136,20 +136,6 @@ class UsersStoryTest {
             assertThat(cluster.node(node).knowsUsers(false)).isFalse();
         change(cluster, 2, adding("default", "off"));
         cluster.runUntil(it -> it.node(1).knowsUsers(false) && it.node(3).knowsUsers(false), LONG);
-    }
-
-    @Test
-    void theFirstChangeRaisesAnUpgradedClusterAndIsRefusedBefore() {
-        NodeCluster cluster = cluster(number -> number == 3 ? newest(3).at(0) : newest(number));
-        assertThat(change(cluster, 1, adding("anna", "on")))
-                .isEqualTo(new Outcome.Refused(
-                        "users need feature level 3, and a node knows only 0: upgrade all nodes first"));
-        cluster.restart(3, newest(3));
-        cluster.runUntil(it -> it.isServing() && it.metadata(1).members().level() == FeatureLevel.NEWEST, LONG);
-        assertThat(cluster.metadata(1).level()).isZero();
-        assertThat(cluster.node(3).knowsUsers(false)).isTrue();
-        assertThat(change(cluster, 1, adding("anna", "on"))).isInstanceOf(Outcome.Made.class);
-        assertThat(cluster.metadata(3).level()).isEqualTo(FeatureLevel.USERS);
     }
 
     @Test

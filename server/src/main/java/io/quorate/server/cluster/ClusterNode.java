@@ -16,7 +16,6 @@ import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.control.Standing;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -41,7 +40,6 @@ import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.ShardConfig;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.store.OrderedStore;
-import io.quorate.core.store.RowForm;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.core.table.TableName;
 import io.quorate.core.users.ClusterUsers;
@@ -124,7 +122,7 @@ public final class ClusterNode implements PeerListener, Membership {
     private Supplier<List<String>> allAlarms = List::of;
 
     private @Nullable Runnable whenServing;
-    private final CommandObserver observer;
+    private volatile boolean isOutdated;
     private final long beganNanos;
     private boolean isRemoved;
     private volatile boolean isInMajority;
@@ -136,7 +134,6 @@ public final class ClusterNode implements PeerListener, Membership {
 
     public ClusterNode(Parts parts, ShardTerms terms) {
         this.parts = parts;
-        observer = terms.observer();
         belonging = parts.standing().cluster().orElseThrow();
         env = terms.env();
         beganNanos = env.monotonicNanos();
@@ -249,6 +246,11 @@ public final class ClusterNode implements PeerListener, Membership {
         }
         if (whenServing == null && parts.users().takesLogins()) readiness.look(node, links(), env.isClockChecked());
         if (isFirst() || readiness.whyNotReady().isPresent()) env.scheduleTick(BEAT_NANOS, this::beat);
+    }
+
+    /// See [Metadata#isOutdated]. Any thread may call.
+    public boolean isOutdated() {
+        return isOutdated;
     }
 
     /// True while this node belongs to a majority that works. First shard; any thread may call.
@@ -421,7 +423,8 @@ public final class ClusterNode implements PeerListener, Membership {
     private void known(Metadata metadata) {
         if (metadata.index() == 0) return;
         if (isFirst()) follow(metadata);
-        if (!isLed(metadata) || !node.isInUse() || usedCount > parts.shards().count()) return;
+        isOutdated = metadata.isOutdated();
+        if (isOutdated || !isLed(metadata) || !node.isInUse() || usedCount > parts.shards().count()) return;
         Runnable waiting = whenServing;
         whenServing = null;
         if (waiting != null) waiting.run();
@@ -536,13 +539,6 @@ public final class ClusterNode implements PeerListener, Membership {
         @Override
         public void changed(Metadata metadata) {
             known(metadata);
-
-            // An older program could not read these metadata, and is to say why.
-            if (metadata.level() >= FeatureLevel.MOVES) observer.prepareFor(RowForm.SPREAD);
-            if (metadata.tables().byName().values().stream()
-                    .anyMatch(entry -> entry.table().levelNeeded() >= FeatureLevel.CAPACITY))
-                observer.prepareFor(RowForm.CAPACITY);
-            if (metadata.tables().feeds().lastNumber() > 0) observer.prepareFor(RowForm.FEEDS);
         }
 
         @Override

@@ -149,7 +149,7 @@ public final class FolderWatch implements PeerWitness {
     }
 
     private boolean send(NodeId to, ArrivalMessage message) {
-        if (network.level(to) < FeatureLevel.SAFE_DEFAULTS) return false;
+        if (network.level(to) < FeatureLevel.CURRENT) return false;
         network.send(to, message.encode(), true);
         return true;
     }

@@ -54,11 +54,11 @@ final class HealthWatch {
 
     Optional<String> upgradeAlarm() {
         Metadata metadata = node.metadata();
-        if (!metadata.members().isPresent(self) || metadata.level() >= FeatureLevel.NEWEST) return Optional.empty();
+        if (!metadata.members().isPresent(self) || metadata.isCurrent()) return Optional.empty();
         String older = metadata.members().byId().values().stream()
                 .filter(member -> member.is(Member.State.MEMBER) || member.is(Member.State.SPARE))
                 .filter(member ->
-                        !member.id().equals(self) && member.description().level() < FeatureLevel.NEWEST)
+                        !member.id().equals(self) && member.description().level() < FeatureLevel.CURRENT)
                 .map(member -> member.description().name())
                 .sorted()
                 .collect(Collectors.joining(", "));

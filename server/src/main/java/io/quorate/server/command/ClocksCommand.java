@@ -52,7 +52,7 @@ final class ClocksCommand {
     }
 
     private Reply alone(long allowedMillis) {
-        var table = new ClockTable(new TreeSet<>(List.of(ONLY)), new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
+        var table = new ClockTable(new TreeSet<>(List.of(ONLY)), new TreeSet<>(), new TreeMap<>());
         table.answers().put(ONLY, new TreeMap<>());
         String name = host.configuration().get(Keys.NAME);
         return new ClocksReply(table, _ -> name.isEmpty() ? UNNAMED : name, allowedMillis).reply();

@@ -45,7 +45,7 @@ final class ClocksReply {
                 Reply.bulk("silent"),
                 named(table::isSilent),
                 Reply.bulk("older"),
-                named(table::isOlder),
+Reply.EMPTY_ARRAY,
                 Reply.bulk("offsets"),
                 offsets()));
     }
@@ -102,7 +102,6 @@ final class ClocksReply {
         for (NodeId node : nodes) {
             String name = names.apply(node);
             if (table.isSilent(node)) findings.add(name + " does not answer: its measurements are missing.");
-            if (table.isOlder(node)) findings.add(name + " runs an older release: only others measure it.");
         }
         return findings;
     }

@@ -312,7 +312,7 @@ final class InfoSections {
         List<String> alarms = host.facts().alarms();
         lines.add("quorate_version", host.facts().version());
         lines.add("quorate_commit", Build.commit());
-        lines.add("quorate_feature_level", FeatureLevel.NEWEST);
+        lines.add("quorate_feature_level", FeatureLevel.CURRENT);
         host.topology().map(Topology::metadata).ifPresent(metadata -> {
             lines.add("quorate_cluster_id", Long.toHexString(metadata.clusterId()));
             lines.add("quorate_cluster_feature_level", metadata.level());

@@ -66,7 +66,7 @@ final class MemberCommands {
                 .subcommand(named(
                                 "upgrade",
                                 3,
-                                "Ends an upgrade: turns on transactions over partitions, and refuses older releases.")
+                                "Ends an upgrade: turns on what the last release lacks, and refuses that release.")
                         .flags(ADMIN, NOSCRIPT, NO_MULTI)
                         .syntax("FINISH")
                         .examples("FINISH")

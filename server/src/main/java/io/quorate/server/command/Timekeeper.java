@@ -29,11 +29,9 @@ public final class Timekeeper {
     private final Host host;
     private final ShardEnv env;
     private final SteadyClock clock;
-    private final BooleanSupplier marksFolder;
 
     private boolean isIgnoring;
     private boolean isAhead;
-    private boolean isFolderMarked;
     private boolean isTellingEra;
     private volatile List<String> alarms = List.of();
 
@@ -43,12 +41,10 @@ public final class Timekeeper {
     private volatile int seenEra;
     private boolean isFirst;
 
-    /// @param marksFolder keeps programs that know no eras from opening the data folder; false if that has failed
-    public Timekeeper(Host host, ShardEnv env, SteadyClock clock, BooleanSupplier marksFolder) {
+    public Timekeeper(Host host, ShardEnv env, SteadyClock clock) {
         this.host = host;
         this.env = env;
         this.clock = clock;
-        this.marksFolder = marksFolder;
     }
 
     /// Begins to look at the clocks. Called once, before the log is replayed.
@@ -87,7 +83,6 @@ public final class Timekeeper {
             leadAlarm().ifPresent(now::add);
         }
         alarms = List.copyOf(now);
-        if (seenEra > 0) markFolder();
         if (times().isEraUnknown()) host.membership().ifPresent(this::tellEra);
     }
 
@@ -140,11 +135,6 @@ public final class Timekeeper {
         if (!clock.isChecked()) return NO_LEAD;
         long skewMillis = host.configuration().get(Keys.MAX_CLOCK_SKEW).toMillis();
         return times().lead(clock.millis(), 2 * skewMillis + LEAD_MILLIS_MAX);
-    }
-
-    private boolean markFolder() {
-        if (!isFolderMarked) isFolderMarked = marksFolder.getAsBoolean();
-        return isFolderMarked;
     }
 
     /// Has a cluster that began with rewound data go on in their era, so that its other partitions do, too.
@@ -201,7 +191,7 @@ public final class Timekeeper {
                             .ifPresentOrElse(why -> then.accept(new Outcome.Refused(why)), () -> rewindAlone(then)));
             return;
         }
-        if (!times().canRewindAlone() || !markFolder()) {
+        if (!times().canRewindAlone() ) {
             then.accept(new Outcome.Refused("nothing was done: the node takes no writes now; its log says why"));
             return;
         }

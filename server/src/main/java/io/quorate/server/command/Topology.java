@@ -84,7 +84,7 @@ public record Topology(NodeId self, Metadata metadata, Predicate<NodeId> suspect
 
     /// True if the nodes with data lie in several zones.
     public boolean hasZones() {
-        return Ring.settingOf(metadata.members().takingPart(), true).zoneCount() > 1;
+        return Ring.settingOf(metadata.members().takingPart()).zoneCount() > 1;
     }
 
     /// The current members with known addresses.

@@ -103,7 +103,7 @@ final class TrackingCommands {
                 .flatMap(WholeCluster::redirections)
                 .orElseThrow(
                         () -> new Refusal(
-                                "ERR The client ID you want redirect to belongs to another node: until `quorate upgrade finish`, open both connections to the same node"));
+                                "ERR The client ID you want redirect to belongs to another node: open both connections to the same node"));
         return ClientNodes.later(
                 execution,
                 Reply.OK,

@@ -3,7 +3,6 @@ package io.quorate.server.console;
 import io.quorate.core.acl.Account;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.PartitionId;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.runtime.Errand;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.table.Distribution;
@@ -247,11 +246,7 @@ public final class ConsoleApi {
                                 .put("measured", known.section(TableViews::measured));
                     });
             withSurvey(() -> body.put("use", overview.useOf(table.name())));
-            // The first watermark would keep a cluster from going back to its first release.
-            if (parts.cluster()
-                    .filter(its -> its.node().metadata().level() < FeatureLevel.WATERMARKS)
-                    .isPresent()) withhold("watermark", "there is none before `quorate upgrade finish`");
-            else command("watermark", WATERMARK, "WATERMARK", table.name());
+            command("watermark", WATERMARK, "WATERMARK", table.name());
         }
 
         private void losses(Table table) {

@@ -115,7 +115,7 @@ record Hello(
         return introduction.newcomer().description().name();
     }
 
-    /// The [io.quorate.core.identity.FeatureLevel] that its program supports.
+    /// The feature level that its program supports.
     int level() {
         return introduction.newcomer().description().level();
     }

@@ -28,7 +28,7 @@ final class KnownPeers {
     private final int acceptedMax;
     private final SortedMap<NodeId, KnownPeer> byNode = new TreeMap<>();
     private SortedSet<NodeId> removed = Collections.emptySortedSet();
-    private int levelNeeded = FeatureLevel.FIRST;
+    private int levelNeeded = FeatureLevel.PREVIOUS;
 
     /// @param acceptedMax maximum number of connections opened by other nodes
     KnownPeers(PeerListener listener, PeerWitness witness, Dialling dialling, PeerLog log, int acceptedMax) {
@@ -75,7 +75,7 @@ final class KnownPeers {
 
     /// Refuses nodes whose program supports only a lower level.
     void require(int level) {
-        if (level == levelNeeded) return;
+        if (level <= levelNeeded) return;
         levelNeeded = level;
         for (KnownPeer peer : List.copyOf(byNode.values())) {
             Hello its = peer.seen();

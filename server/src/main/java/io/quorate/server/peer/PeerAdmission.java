@@ -98,7 +98,7 @@ final class PeerAdmission {
                 PeerRefusal.Reason.VERSION,
                 other + " supports feature level " + other.level()
                         + ", but this cluster requires feature level " + levelNeeded
-                        + " since all its nodes were upgraded: start it with the version of the others");
+                        + ": start it with the version of the others");
     }
 
     static PeerRefusal otherNode(NodeId expected, Hello other) {

@@ -7,7 +7,6 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.core.control.Introduction;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -237,11 +236,10 @@ public final class PeerBridge implements PeerSender {
         return new ArrayList<>(heard.values());
     }
 
-    /// The [FeatureLevel] of the process that now receives frames to a node; the first level while it is not
-    /// connected.
+    /// The feature level of the process that now receives frames to a node; 0 while it is not connected.
     public int level(NodeId node) {
         Introduction said = heard.get(node);
-        return said == null ? FeatureLevel.FIRST : said.newcomer().description().level();
+        return said == null ? 0 : said.newcomer().description().level();
     }
 
     /// The same as [PeerNetwork#links], as of a moment ago.

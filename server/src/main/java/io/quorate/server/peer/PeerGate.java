@@ -66,7 +66,7 @@ final class PeerGate {
     private Set<NodeId> members = Set.of();
 
     private Set<NodeId> removed = Set.of();
-    private int level = FeatureLevel.FIRST;
+    private int level = FeatureLevel.PREVIOUS;
     private boolean hasWarned;
 
     PeerGate(PeerConfig config) {
@@ -208,7 +208,7 @@ final class PeerGate {
         // Until the upgrade is finished, a member may go back to a program without tickets.
         boolean owesTicket = tickets != null
                 && tickets.isHeldBy(other.node())
-                && (other.knowsTickets() || level >= FeatureLevel.SAFE_DEFAULTS);
+                && (other.knowsTickets() || level >= FeatureLevel.CURRENT);
         if (!owesTicket || config.secrets().isClusterSecret(secret) || isEnough(secret, known)) return Optional.empty();
         return refuse(other.name() + " has lost the file TICKETS of its data folder, and has no password of an"
                 + " administrator: start it with the present password of user default, or " + SET_SECRET);

@@ -3,7 +3,6 @@ package io.quorate.server.peer;
 import io.netty.channel.EventLoop;
 import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.core.control.Introduction;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.server.config.OpenFiles;
 import io.quorate.server.net.Transport;
@@ -191,7 +190,7 @@ public final class PeerNetwork implements PeerSender {
         running().peers.remove(nodes);
     }
 
-    /// Refuses nodes whose program supports only a lower [FeatureLevel] than the cluster uses.
+    /// Refuses nodes whose program supports only a lower feature level than the cluster uses.
     public void require(int level) {
         gate.level(level);
         running().peers.require(level);
@@ -230,13 +229,12 @@ public final class PeerNetwork implements PeerSender {
         else peer.dialled().send(frame, isUrgent);
     }
 
-    /// The [FeatureLevel] of the process that now receives frames to a node; the first level while it is not
-    /// connected.
+    /// The feature level of the process that now receives frames to a node; 0 while it is not connected.
     public int level(NodeId node) {
         KnownPeer peer = running().peers.find(node);
         PeerConnection connection = peer == null ? null : peer.dialled();
         Hello hello = connection == null ? null : connection.other();
-        return hello == null ? FeatureLevel.FIRST : hello.level();
+        return hello == null ? 0 : hello.level();
     }
 
     /// Ends the connection of a node that has sent an invalid frame.

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class ClocksReplyTest {
-    private final ClockTable table = new ClockTable(new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
+    private final ClockTable table = new ClockTable(new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
 
     /// Adds nodes that have all measured each other.
     private void measure(long... aheadMillis) {
@@ -62,18 +62,16 @@ class ClocksReplyTest {
     }
 
     @Test
-    void silentAndOlderNodesAreNamedAndTheRestMayHaveNoMajority() {
+    void silentNodesAreNamedAndTheRestMayHaveNoMajority() {
         measure(0, 900);
-        table.nodes().addAll(List.of(new NodeId(3), new NodeId(4)));
-        table.older().add(new NodeId(4));
+        table.nodes().add(new NodeId(3));
 
         assertThat(field("probably-wrong")).isEmpty();
         assertThat(field("silent")).containsExactly("n3");
-        assertThat(field("older")).containsExactly("n4");
+assertThat(field("older")).isEmpty();
         assertThat(field("findings"))
                 .containsExactly(
                         "The clock of n1 is 900 ms behind n2, and no majority says which is wrong.",
-                        "n3 does not answer: its measurements are missing.",
-                        "n4 runs an older release: only others measure it.");
+                        "n3 does not answer: its measurements are missing.");
     }
 }

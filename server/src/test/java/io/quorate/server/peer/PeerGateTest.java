@@ -167,7 +167,7 @@ class PeerGateTest {
         Files.writeString(folder.resolve("n2/TICKETS"), "damaged");
         assertThat(handshake(end(2, "old"), first)).contains("has lost the file TICKETS");
         assertThat(handshake(end(2, "old", true), first)).isEqualTo(ACCEPTED);
-        first.gate().level(FeatureLevel.SAFE_DEFAULTS);
+        first.gate().level(FeatureLevel.CURRENT);
         assertThat(handshake(end(2, "old", true), first)).contains("has lost the file TICKETS");
         assertThat(handshake(end(2, "new"), first)).isEqualTo(ACCEPTED);
     }

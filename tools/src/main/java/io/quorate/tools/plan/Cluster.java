@@ -128,7 +128,7 @@ record Cluster(Metadata metadata, Map<PartitionId, Double> bytes, List<NodeId> v
 
     /// A report that begins with the description of this cluster.
     Report report() {
-        TableSetting setting = Ring.settingOf(members(), true);
+        TableSetting setting = Ring.settingOf(members());
         Figure data = Figure.bytes(
                 bytes.values().stream().mapToDouble(Double::doubleValue).sum());
         long partitionCount =

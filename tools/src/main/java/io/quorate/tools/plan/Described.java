@@ -65,7 +65,7 @@ record Described(List<String> regions, List<String> zones, List<Table> tables, d
                         regions.get(i % regions.size()),
                         zones.get(i / regions.size() % zones.size())))
                 .toList();
-        TableSetting setting = Ring.settingOf(members, true);
+        TableSetting setting = Ring.settingOf(members);
         tables.forEach(table -> setting.check(table.placement()));
         var ring = new Ring(members, Partitioning.DEFAULT);
 
@@ -101,7 +101,7 @@ record Described(List<String> regions, List<String> zones, List<Table> tables, d
                 new Tables(0, entries),
                 new Placements(led.size(), led),
                 new LeaderlessPlacements(PartitionId.LEADERLESS_MIN - 1 + leaderless.size(), leaderless),
-                FeatureLevel.NEWEST,
+                FeatureLevel.CURRENT,
                 none.users(),
                 none.libraries(),
                 none.shards());
@@ -120,7 +120,7 @@ record Described(List<String> regions, List<String> zones, List<Table> tables, d
         return new Member(
                 id,
                 new Description(name, List.of(name), zone, 1)
-                        .at(FeatureLevel.NEWEST)
+                        .at(FeatureLevel.CURRENT)
                         .inRegion(region),
                 1,
                 Member.State.MEMBER,

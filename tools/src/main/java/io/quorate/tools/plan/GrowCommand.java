@@ -98,7 +98,7 @@ final class GrowCommand extends ReportCommand {
         if (count < from && opensZones) throw new IllegalArgumentException("--new-zone needs more nodes than " + from);
         double rate = pace.bytesPerSecond(options);
         List<Member> members = resized(cluster, count);
-        cluster.tables().forEach(table -> Ring.settingOf(members, true).check(table.placement()));
+        cluster.tables().forEach(table -> Ring.settingOf(members).check(table.placement()));
 
         var ring = new Ring(members, cluster.metadata().partitioning());
         boolean hasData = cluster.bytes().values().stream().anyMatch(bytes -> bytes > 0);

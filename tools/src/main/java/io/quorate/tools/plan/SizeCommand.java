@@ -122,7 +122,7 @@ final class SizeCommand extends ReportCommand {
             used.add(row);
             return costs.micros(row) / 1e6 / tables.size();
         };
-        int regionCount = Ring.settingOf(given.members(), true).regions().size();
+        int regionCount = Ring.settingOf(given.members()).regions().size();
         if (regionCount == 1 && options.isGiven("--price"))
             throw new IllegalArgumentException("--price is that of traffic between regions (name them with --regions)");
         double network = Units.bytes("--network", networkText, 1 << 20, 0x1p40);

@@ -84,8 +84,8 @@ public final class FieldAccess {
                 hash,
                 fields,
                 field -> {
-                    if (options.deadlineMillis().isPresent()) FieldExpiry.requireTimes(execution);
-                    else if (!options.persists() || hash.deadlineMillis(field) == Head.NO_DEADLINE) return false;
+                    if (options.deadlineMillis().isEmpty()
+                            && (!options.persists() || hash.deadlineMillis(field) == Head.NO_DEADLINE)) return false;
                     hash.expireAt(field, deadlineMillis);
                     return true;
                 },
@@ -118,7 +118,6 @@ public final class FieldAccess {
         long deadlineMillis = options.deadlineMillis().orElse(Head.NO_DEADLINE);
         boolean isOver = Deadlines.hasCome(deadlineMillis, execution);
         boolean expires = !isOver && deadlineMillis != Head.NO_DEADLINE;
-        if (expires) FieldExpiry.requireTimes(execution);
         for (int i = 0; i < fields.size(); i++) {
             if (isOver) hash.remove(fields.get(i));
             else if (options.keepsDeadlines()) hash.putInTime(fields.get(i), options.value(i));

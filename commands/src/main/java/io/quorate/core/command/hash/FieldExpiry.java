@@ -152,7 +152,6 @@ public final class FieldExpiry {
                 hash.remove(field);
                 result = DELETED;
             } else {
-                requireTimes(execution);
                 hash.expireAt(field, deadlineMillis);
             }
             isChanged |= result > 0;
@@ -164,11 +163,6 @@ public final class FieldExpiry {
             execution.announce(KeyEvents.Type.HASH, isDeleting ? "hdel" : "hexpire", execution.key(1));
         }
         return Reply.array(replies);
-    }
-
-    /// Refuses to set the first deadlines of fields in a cluster with nodes that do not know them.
-    public static void requireTimes(Execution execution) {
-        Refusal.ifPresent(execution.caller().whyNoFieldTimes());
     }
 
     private static Reply persist(Execution execution) {

@@ -24,11 +24,9 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.Building;
 import io.quorate.core.command.element.DumpedElements;
 import io.quorate.core.command.expiry.Deadlines;
-import io.quorate.core.command.hash.FieldExpiry;
 import io.quorate.core.command.hash.Hashes;
 import io.quorate.core.command.set.Sets;
 import io.quorate.core.command.stream.StreamDumps;
-import io.quorate.core.command.stream.Streams;
 import io.quorate.core.rdb.Dump;
 import io.quorate.core.rdb.DumpWriter;
 import io.quorate.core.rdb.Form;
@@ -164,8 +162,6 @@ public final class Dumps {
             if (!Dump.isWhole(payload)) throw new Refusal("ERR DUMP payload version or checksum are wrong");
             Checked checked = readable(payload);
             Dump dump = checked.dump();
-            if (dump.form().kind() == Form.Kind.STREAM) Streams.requireStreams(execution);
-            if (dump.hasTimes()) FieldExpiry.requireTimes(execution);
             if (Deadlines.hasCome(deadlineMillis, execution)) {
                 transaction.remove(key);
                 return Reply.OK;

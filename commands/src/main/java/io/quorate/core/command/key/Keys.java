@@ -198,7 +198,6 @@ public final class Keys {
             Key source = execution.key(1);
             Key destination = Key.of(Databases.number(execution, 2, limits), execution.argument(1));
             requireOther(source, destination);
-            Databases.requireOthers(execution.caller(), "MOVE is");
             Head head = transaction.head(source);
             if (head == null || transaction.exists(destination)) return Reply.ZERO;
             return copy(execution, limits, this, head, destination, (last, made) -> {
@@ -223,7 +222,7 @@ public final class Keys {
                     throw new Refusal(Errors.SYNTAX);
                 }
             }
-            if (database != 0) Databases.requireOthers(execution.caller(), "Copying to another database is");
+            if (database != 0) Databases.refuseInClusterMode(execution.caller(), "Copying to another database is");
             Transaction transaction = execution.transaction();
             Key source = execution.key(1);
             Key destination = Key.of(database, execution.argument(2));

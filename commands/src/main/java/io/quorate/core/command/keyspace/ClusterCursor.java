@@ -34,8 +34,6 @@ final class ClusterCursor implements Course {
     private final int count;
     private final List<Run> runs = new ArrayList<>();
     private final List<Reply> found = new ArrayList<>();
-    /// True if the cursor sent to the client is an exact place, as nodes of an earlier version expect it.
-    private final boolean isExact;
     private final long from;
     /// Place up to which all keys are found; the next run may begin after it.
     private long reached;
@@ -48,7 +46,6 @@ final class ClusterCursor implements Course {
         this.arguments = arguments;
         from = ScanCursor.placeOf(arguments[1]);
         reached = from;
-        isExact = !layout.knowsCursors();
         count = countOf(arguments);
         // A run ends wherever a partition begins or ends.
         NavigableMap<Integer, List<Integer>> byFirstSlot = new TreeMap<>();
@@ -100,7 +97,7 @@ final class ClusterCursor implements Course {
             int parts = runs.get(next).partitions().size();
             long end = runs.get(next).slots().end();
             boolean isWhole = take(replies.subList(part, part + parts), end);
-            if (!isWhole) return floor(reached) > from ? answer(reached) : askForMore();
+            if (!isWhole) return ScanCursor.floor(reached) > from ? answer(reached) : askForMore();
             part += parts;
             if (found.size() >= count) {
                 next++;
@@ -154,7 +151,7 @@ final class ClusterCursor implements Course {
             for (ScanPart page : pages) found.addAll(page.keys());
             return true;
         }
-        long end = floor(least);
+        long end = ScanCursor.floor(least);
         reached = end > from ? end : least;
         for (ScanPart page : pages) {
             int count = page.keys().size();
@@ -172,16 +169,12 @@ final class ClusterCursor implements Course {
         return new ScanPart(count < keys.size() || page.next() >= end ? 0 : page.next(), keys.subList(0, count));
     }
 
-    private long floor(long place) {
-        return isExact ? place : ScanCursor.floor(place);
-    }
-
     private static long placeOf(Reply key) {
         return Key.placeOf(Key.of(ScanPart.bytes(key)).head());
     }
 
     private Step answer(long place) {
-        Reply cursor = Reply.bulk(Numbers.bytes(isExact ? place : ScanCursor.of(place)));
+        Reply cursor = Reply.bulk(Numbers.bytes(ScanCursor.of(place)));
         return new Step.Answer(Reply.array(List.of(cursor, Reply.array(found))));
     }
 }

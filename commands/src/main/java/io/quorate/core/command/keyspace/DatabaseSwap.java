@@ -69,7 +69,6 @@ public final class DatabaseSwap implements Command.Body {
         if (Math.min(one, other) < 0 || Math.max(one, other) >= limits.databaseCount()) {
             throw new Refusal("ERR DB index is out of range");
         }
-        Databases.requireOthers(execution.caller(), "SWAPDB is");
         if (one != other) swap(execution.transaction(), (int) one, (int) other);
         return Reply.OK;
     }

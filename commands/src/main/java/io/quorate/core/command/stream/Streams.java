@@ -139,13 +139,7 @@ public final class Streams {
 
     /// A stream for a key that does not exist.
     static StreamEntries create(Execution execution, Key key) {
-        requireStreams(execution);
         return new StreamEntries(execution.transaction(), key, null);
-    }
-
-    /// Refuses to create a stream in a cluster with nodes that do not know streams.
-    public static void requireStreams(Execution execution) {
-        Refusal.ifPresent(execution.caller().whyNoStreams());
     }
 
     private static Reply add(Execution execution, Encodings encodings) {

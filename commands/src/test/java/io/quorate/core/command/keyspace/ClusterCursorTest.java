@@ -23,16 +23,10 @@ class ClusterCursorTest {
 
     private final List<List<Key>> partitions = new ArrayList<>();
 
-    private boolean isUpgraded = true;
     /// A partition with all slots, as those of tables with `partition=one`.
     private boolean hasWhole;
 
     private final Layout layout = new Layout() {
-        @Override
-        public boolean knowsCursors() {
-            return isUpgraded;
-        }
-
         @Override
         public int partitionOf(byte[] key) {
             throw new UnsupportedOperationException();
@@ -70,14 +64,6 @@ class ClusterCursorTest {
     void aPartitionWithAllSlotsIsReadTogetherWithTheOthers(int count) {
         hasWhole = true;
         assertThat(largestCursor(count)).isLessThan(1L << 53);
-    }
-
-    /// Nodes of the earlier version continue at such a cursor.
-    @ParameterizedTest
-    @ValueSource(ints = {1, 10})
-    void aCursorIsAPlaceUntilAllNodesAreUpgraded(int count) {
-        isUpgraded = false;
-        assertThat(largestCursor(count)).isGreaterThan(1L << 53);
     }
 
     /// Scans all keys and checks that each is returned once.

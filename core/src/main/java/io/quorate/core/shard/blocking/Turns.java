@@ -1,6 +1,5 @@
 package io.quorate.core.shard.blocking;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerChannel;
@@ -47,7 +46,6 @@ public final class Turns implements PeerService {
                 && request.target().spans()
                 && BlockingRequests.isPop(request.command())
                 && joined != null
-                && shard.partitions().hasLevel(FeatureLevel.ONE_REDIS)
                 && shard.rules().hold(Rule.WAITERS_TAKE_TURNS);
     }
 

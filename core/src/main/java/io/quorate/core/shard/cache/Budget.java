@@ -185,9 +185,7 @@ final class Budget {
     }
 
     /// Divides the bound anew.
-    ///
-    /// @param comparesKeys false while older programs may take part, which shrink in proportion to their sizes
-    void tick(boolean comparesKeys) {
+    void tick() {
         sumUp();
         others.tick(shares.values().stream().mapToLong(Share::evictableCount).sum());
         part = (double) Math.max(1, shares.size()) / Math.max(1, partitionCount());
@@ -200,7 +198,7 @@ final class Budget {
             goal = bound();
             limit = (1 + SLACK) * bound();
         } else {
-            divide(comparesKeys);
+            divide();
         }
         lastBytes = bytes();
     }
@@ -215,23 +213,18 @@ final class Budget {
         peakBytes = peakBytes();
     }
 
-    private void divide(boolean comparesKeys) {
+    private void divide() {
         double own = (double) ownBytes();
         double total = (double) bytes();
         double growth = (double) Math.min(growths.getFirst(), growths.getLast()); // as late as that of the others
-        if (comparesKeys && growth > 0) part = Math.max(part, growth / (growth + (double) others.sum(Summary::growth)));
+        if (growth > 0) part = Math.max(part, growth / (growth + (double) others.sum(Summary::growth)));
         double unheard =
                 Math.max(0, own - (double) ownSizes.getFirst()) * (1 / part - 1); // as if they grew as this one does
         quota = own + Math.max((bound() - total - unheard) / 4, STEP * bound()) * part;
         goal = own + Math.max(0, bound() - total) * part / 2;
-        if (comparesKeys) {
-            compareKeys(total - FULL * bound());
+                    compareKeys(total - FULL * bound());
             goal -= duty;
             limit = own + ((1 + 2 * SLACK) * bound() - total) * part / 2;
-        } else {
-            if (total >= FULL * bound()) goal = own * FULL * bound() / total + (1 - FULL) * bound() * part;
-            limit = goal + SLACK * bound() * part;
-        }
     }
 
     /// Finds the table's coldest keys, and this shard's part in freeing some bytes.

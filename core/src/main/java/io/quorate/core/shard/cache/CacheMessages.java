@@ -1,6 +1,5 @@
 package io.quorate.core.shard.cache;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.MessageKind;
 import io.quorate.core.rpc.PeerChannel;
@@ -96,7 +95,7 @@ final class CacheMessages implements PeerService {
     private void sendSizes(String table, Budget budget) {
         SortedMap<Integer, Report> own = budget.ownReports();
         if (own.isEmpty() || own.equals(sent.put(table, own)) && !budget.isNew()) return;
-        boolean areRead = cluster.level().getAsInt() >= FeatureLevel.SAFE_DEFAULTS;
+        boolean areRead = cluster.runsCurrent().getAsBoolean();
         boolean evicts = budget.table().capacity().evicts();
         for (ShardId other : cluster.others().get()) {
             channel.send(other, sink -> {

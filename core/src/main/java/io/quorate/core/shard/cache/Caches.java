@@ -1,5 +1,6 @@
 package io.quorate.core.shard.cache;
 
+import java.util.function.BooleanSupplier;
 import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 
 import io.quorate.core.bulk.KnownTables;
@@ -7,7 +8,6 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
@@ -53,8 +53,8 @@ import org.jspecify.annotations.Nullable;
 public final class Caches implements Transit.Observer {
     /// The other shards of a cluster.
     ///
-    /// @param level the feature level that the programs of all nodes know
-    public record Cluster(Supplier<List<ShardId>> others, IntFunction<Optional<ShardId>> leaderOf, IntSupplier level) {}
+    /// @param runsCurrent true if all nodes run this release
+    public record Cluster(Supplier<List<ShardId>> others, IntFunction<Optional<ShardId>> leaderOf, BooleanSupplier runsCurrent) {}
 
     /// Keys of a table whose sizes are remembered, in all its partitions together and at least in each.
     private static final int SAMPLE_KEYS = 65_536;
@@ -300,7 +300,7 @@ public final class Caches implements Transit.Observer {
         followReigns();
         for (Budget budget : budgets.values()) {
             budget.shares.values().forEach(Share::refine);
-            budget.tick(shard.partitions().hasLevel(FeatureLevel.ONE_REDIS));
+            budget.tick();
         }
     }
 

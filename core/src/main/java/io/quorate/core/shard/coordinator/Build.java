@@ -7,7 +7,6 @@ import io.quorate.core.command.Prebuilt;
 import io.quorate.core.store.DatabaseCounts;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
-import io.quorate.core.store.RowForm;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
@@ -128,7 +127,7 @@ final class Build {
         if (!changes.isEmpty()) changes.add(new WriteSet.Change.Put(order.key().buried(generation), NO_BYTES));
         rows.fetched().dropElements();
         attempt.keepOnly(0);
-        append(changes, RemoteRows.formsOf(run), () -> then.accept(progress));
+        append(changes,  () -> then.accept(progress));
     }
 
     /// Has the home append the rows of a piece. Other writes of the run are left out: they delete expired keys, which
@@ -142,7 +141,7 @@ final class Build {
                 : all.writes().changes().stream().filter(this::isOfNewValue).toList();
         rows.forgetElements(piece.transaction());
         attempt.keepOnly(left.keptBytes());
-        append(changes, RemoteRows.formsOf(piece.transaction()), () -> {
+        append(changes,  () -> {
             if (!changes.isEmpty()) rows.withdrawGeneration();
             piece.takeEffect();
             rest = left;
@@ -150,9 +149,9 @@ final class Build {
         });
     }
 
-    private void append(List<WriteSet.Change> changes, List<RowForm> forms, Runnable then) {
+    private void append(List<WriteSet.Change> changes,  Runnable then) {
         var writes = new WriteSet(0, 0, 0, changes);
-        var share = new Share(writes, 0, DatabaseCounts.NONE, forms, 0);
+        var share = new Share(writes, 0, DatabaseCounts.NONE, 0);
         attempt.askEach(
                 attempt.parts().stream()
                         .filter(part -> part.number == home && !changes.isEmpty())

@@ -300,7 +300,6 @@ public final class Moment {
                 new WriteSet(0, 0, 0, List.of()),
                 0,
                 DatabaseCounts.NONE,
-                List.of(),
                 shard.partitions().feeds().digest());
         boolean isSafe = !demand.isEarly();
         now.confirm(demand, expiring, nothing, () -> {

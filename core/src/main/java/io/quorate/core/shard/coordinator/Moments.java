@@ -5,7 +5,6 @@ import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Course;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.slots.SlotMap;
@@ -40,7 +39,7 @@ public final class Moments {
 
     /// True if the cluster lets a request hold whole partitions.
     public boolean areAvailable() {
-        return shard.partitions().hasTransactions() && shard.partitions().hasLevel(FeatureLevel.ONE_REDIS);
+        return shard.partitions().hasTransactions() ;
     }
 
     public Moment begin(Moment.Reader reader) {

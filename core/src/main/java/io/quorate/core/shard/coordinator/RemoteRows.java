@@ -3,7 +3,6 @@ package io.quorate.core.shard.coordinator;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.control.PartitionId;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.partition.Target;
@@ -17,7 +16,6 @@ import io.quorate.core.store.Key;
 import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.Page;
-import io.quorate.core.store.RowForm;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
 import io.quorate.core.store.Span;
@@ -154,7 +152,7 @@ final class RemoteRows implements Span {
 
     @Override
     public boolean takesPieces() {
-        return partitions.hasLevel(FeatureLevel.ONE_REDIS);
+        return true;
     }
 
     @Override
@@ -459,14 +457,12 @@ final class RemoteRows implements Span {
         long feeds = addEvents(transaction, gathered);
         // A record without changes makes the reply wait for the replicas.
         if (changes.isEmpty() && first >= 0) gathered.putIfAbsent(first, new Gathered());
-        List<RowForm> forms = formsOf(transaction);
         gathered.forEach((partition, its) -> shares.put(
                 partition,
                 new Share(
                         new WriteSet(0, its.keyCountChange, its.expiringCountChange, its.changes),
                         its.newCount,
                         its.counts,
-                        forms,
                         feeds)));
         return shares;
     }
@@ -493,12 +489,6 @@ final class RemoteRows implements Span {
                                 .changes
                                 .add(row));
         return notes.recorder().digest();
-    }
-
-    static List<RowForm> formsOf(Transaction transaction) {
-        return transaction.hasForms()
-                ? Arrays.stream(RowForm.values()).filter(transaction::has).toList()
-                : List.of();
     }
 
     /// Begins the writes of each partition that has keys in the flushed databases with the deletion of these.

@@ -437,7 +437,7 @@ final class SpanningRequest implements RowSource {
 
     @Override
     public @Nullable Prebuilt prebuilt() {
-        return !isAboutAll && Objects.requireNonNull(rows).takesPieces() ? builds.prebuilt() : null;
+        return isAboutAll ? null : builds.prebuilt();
     }
 
     /// Builds the value that the last run of a `MULTI` or a script has ordered. Then another attempt runs it again.

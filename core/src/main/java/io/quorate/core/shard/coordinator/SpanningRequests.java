@@ -4,7 +4,6 @@ import io.quorate.core.command.Continuation;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.keyspace.Keyspace;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.lock.LockCommands;
 import io.quorate.core.log.Position;
 import io.quorate.core.shard.blocking.BlockingRequests;
@@ -154,7 +153,7 @@ public final class SpanningRequests implements Holder {
         if (changesLock(request) && !TokenPlace.isClaiming(request)) return Reply.error(LOCKS);
         for (Invocation part : MultiState.partsOf(request)) {
             if (part.command().isAboutAllKeys()
-                    && !(Keyspace.maySpan(part.command()) && partitions.hasLevel(FeatureLevel.ONE_REDIS)))
+                    && !Keyspace.maySpan(part.command()))
                 return Reply.error(
                         TxnLimits.refusal("cannot contain '" + part.command().name() + "'"));
         }

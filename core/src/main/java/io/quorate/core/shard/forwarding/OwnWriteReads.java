@@ -1,6 +1,5 @@
 package io.quorate.core.shard.forwarding;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Position;
 import io.quorate.core.rule.Rule;
@@ -70,7 +69,7 @@ public record OwnWriteReads(ShardContext shard, RemoteLeaders leaders) {
                 || request.command().keys().isEmpty()
                 || !shard.rules().hold(Rule.READ_SEES_OWN_WRITES)) return null;
         NodeId copy = leaders.nodeOfNearerCopy(partition).orElse(null);
-        if (copy == null || !shard.partitions().hasLevel(FeatureLevel.ONE_REDIS)) return null;
+        if (copy == null ) return null;
         unseen.asks(partition, copy);
         return SessionCommands.afterWrite(shard.partitions().origin(), partition, write, read);
     }

@@ -5,7 +5,6 @@ import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 import io.quorate.core.command.Caller;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
-import io.quorate.core.feature.Feature;
 import io.quorate.core.lock.Fence;
 import io.quorate.core.lock.LockCommands;
 import io.quorate.core.lock.LockEnv;
@@ -65,7 +64,6 @@ public final class Locks implements LockEnv, PartitionObserver {
             changesLock = true;
         }
         if (!isFenced && !changesLock) return target;
-        shard.partitions().require(Feature.KEPT_ROWS);
         // A token that was given out must survive a loss of power, whatever the table asks for its keys.
         boolean isSynced =
                 target.demand().isSynced() || changesLock && shard.rules().hold(Rule.LOCK_IS_SYNCED);

@@ -5,7 +5,6 @@ import io.quorate.core.control.Move;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
 import io.quorate.core.control.ReplicaSet;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.partition.KeySpan;
@@ -82,7 +81,7 @@ final class Mover {
             straySlots = Optional.of(KeySpan.ALL);
         } else {
             lead.gauge.tick(planner::splitBytes);
-            if (lead.nowNanos() - nextNanos >= 0 && lead.metadata().level() >= FeatureLevel.MOVES) plan();
+            if (lead.nowNanos() - nextNanos >= 0 ) plan();
         }
     }
 

@@ -5,7 +5,6 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.ReplyCodec;
-import io.quorate.core.feature.Feature;
 import io.quorate.core.once.Fingerprint;
 import io.quorate.core.once.OnceToken;
 import io.quorate.core.rule.Rule;
@@ -95,7 +94,6 @@ public record OncePrefix(ShardContext shard, TransactionCommands transactions, A
             if (table.quorum().isPresent()) throw OnceToken.uncovered("table '" + table.name() + "' has no leaders");
             if (table.once().isOff()) throw OnceToken.uncovered("table '" + table.name() + "' has once=off");
         }
-        shard.partitions().require(Feature.KEPT_ROWS);
         return shard.rules().hold(Rule.TOKEN_HAS_OWN_PLACE)
                 ? TokenPlace.route(request, target, shard.partitions())
                 : target;

@@ -1,7 +1,6 @@
 package io.quorate.core.shard.once;
 
 import io.quorate.core.command.Refusal;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.lock.LockCommands;
 import io.quorate.core.once.OnceToken;
 import io.quorate.core.shard.multi.MultiState;
@@ -40,8 +39,8 @@ public final class TokenPlace {
         if (token == null || partitions.isAlone() || partitions.isUndivided()) return null;
         byte[] key = OnceToken.ownKey(token).orElse(null);
         if (key == null || !partitions.hasTransactions() || partitions.isLeaderless(key)) return null;
-        // The moves of an older program would leave the token behind.
-        return partitions.map().orElseThrow().level() >= FeatureLevel.SAFE_DEFAULTS ? key : null;
+        // The moves of the last release would leave the token behind.
+        return partitions.map().orElseThrow().runsCurrent() ? key : null;
     }
 
     /// The target of a request, with the partition of its token's own key.

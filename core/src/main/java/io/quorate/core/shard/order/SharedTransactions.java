@@ -4,7 +4,6 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Attachments.Tag;
@@ -114,7 +113,6 @@ public final class SharedTransactions {
         Connection connection = first.connection();
         if (connection.kind() != Connection.Kind.PLAIN
                 || !shard.partitions().hasTransactions()
-                || !shard.partitions().hasLevel(FeatureLevel.ONE_REDIS)
                 || !first.hasTarget()
                 || MultiState.isOpen(connection)
                 || MultiState.isWatching(connection)) return false;

@@ -1,6 +1,5 @@
 package io.quorate.core.shard.participant;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.shard.partition.Partition;
@@ -112,11 +111,8 @@ final class BuildSteps {
     }
 
     /// The refusal of a writer whose key a command in pieces keeps.
-    static Refusing kept(Leadership leader) {
-        Refusing later = Refusing.later("a command that works in pieces keeps a key");
-        return leader.shard.partitions().hasLevel(FeatureLevel.ONE_REDIS)
-                ? new Refusing(Why.RESERVED, later.error())
-                : later;
+    static Refusing kept() {
+ return new Refusing(Why.RESERVED, Refusing.later("a command that works in pieces keeps a key").error());
     }
 
     /// The reserved keys.

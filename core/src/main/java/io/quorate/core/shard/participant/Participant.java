@@ -11,7 +11,6 @@ import io.quorate.core.store.Fetched;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.Page;
-import io.quorate.core.store.RowForm;
 import io.quorate.core.store.RowGate;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
@@ -116,7 +115,7 @@ final class Participant {
             case TxnMessage.Piece piece -> {
                 BuildSteps build = granted(branch, piece.grant()).build;
                 if (build == null) throw Refusing.broken();
-                build.append(piece, admitted(piece.share()).writes());
+                build.append(piece, piece.share().writes());
             }
             case TxnMessage.Abort _ -> abort(branch);
             case TxnMessage.Renew _ -> {}
@@ -209,7 +208,7 @@ final class Participant {
             Key key = KeptRows.isLock(row) ? Key.of(KeptRows.nameOfLock(row.bytes())) : Key.ofHead(row);
             if (!leader.shard.partitions().isIn(partition.number(), key.bytes()))
                 throw Refusing.later("the keys have moved to another table");
-            if (mayWrite && partition.isProtected(key)) throw BuildSteps.kept(leader);
+            if (mayWrite && partition.isProtected(key)) throw BuildSteps.kept();
             String contradiction =
                     mayWrite ? leader.shard.commitWait().refusal(key.bytes(), partition.latestTime()) : null;
             if (contradiction != null) throw new Refusing(Why.FINAL, contradiction);
@@ -314,21 +313,13 @@ final class Participant {
     private Share admitted(Branch branch, Share share) {
         leader.shard.stamps().admit(partition, share);
         if (share.flushes()) WholeReads.requireOpenTable(leader);
-        if (!branch.hold.isWhole()) return admitted(share);
+        if (!branch.hold.isWhole()) return share;
         List<RowKey> heads = new ArrayList<>();
         for (WriteSet.Change change : share.writes().changes()) {
             if (change instanceof WriteSet.Change.OfRow row && row.key().kind() == RowKey.HEAD_SPACE)
                 heads.add(row.key());
         }
         check(heads, List.of(), true);
-        return admitted(share);
-    }
-
-    private Share admitted(Share share) {
-        for (RowForm form : share.forms()) {
-            if (!leader.shard.forms().test(form))
-                throw new Refusing(Why.FINAL, "MISCONF the file FORMAT cannot be written: nothing was done");
-        }
         return share;
     }
 

@@ -18,7 +18,6 @@ import io.quorate.core.shard.stamp.CommitWait;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.Page;
-import io.quorate.core.store.RowForm;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
 import io.quorate.core.store.TooLargeException;
@@ -54,7 +53,6 @@ public final class Participants implements PartitionObserver {
 
     /// The services of the shard.
     ///
-    /// @param forms prepares the data folder for a form of rows; false if it cannot
     /// @param serveKeys runs the blocked requests whose keys have got data
     /// @param isAwaited true for a row in which a request of this shard waits for data
     public record Surroundings(
@@ -67,7 +65,6 @@ public final class Participants implements PartitionObserver {
             CommitWait commitWait,
             FeedStamps stamps,
             LargeAnswers answers,
-            Predicate<RowForm> forms,
             Runnable serveKeys,
             Predicate<RowKey> isAwaited) {}
 

@@ -3,7 +3,6 @@ package io.quorate.core.shard.partition;
 import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Layout;
-import io.quorate.core.feature.Feature;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.shard.slots.FeedMap;
 import io.quorate.core.shard.slots.SlotMap;
@@ -15,10 +14,6 @@ import java.util.Optional;
 
 /// The partitions of a shard, and the tables that lie in them.
 public interface Partitions {
-    /// Refuses the running request with [Feature#refusal()], unless all nodes of the cluster know a feature. A single
-    /// node has all.
-    default void require(Feature feature) {}
-
     /// Number of a single node's only partition.
     int ONLY = 0;
 
@@ -82,14 +77,9 @@ public interface Partitions {
         return true;
     }
 
-    /// True if a request may have keys of several partitions. Does not ask for that level.
+    /// True if a request may have keys of several partitions.
     default boolean hasTransactions() {
         return false;
-    }
-
-    /// See [SlotMap#hasLevel]. A single node has every level.
-    default boolean hasLevel(int level) {
-        return true;
     }
 
     /// The cluster's setting `pipeline-order`. A single node always keeps the order of a connection.
@@ -135,16 +125,6 @@ public interface Partitions {
     /// True if the table of a key has no leaders.
     default boolean isLeaderless(byte[] key) {
         return false;
-    }
-
-    /// True if all nodes run a program that has a feature.
-    default boolean isKnownToAll(Feature feature) {
-        return true;
-    }
-
-    /// True if the cluster has the level of a feature. If not, asks for that level.
-    default boolean isRaisedFor(Feature feature) {
-        return true;
     }
 
     /// The tables and partitions, for bulk reads.

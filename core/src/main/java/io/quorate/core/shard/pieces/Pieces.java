@@ -4,7 +4,6 @@ import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 
 import io.quorate.core.command.Continuation;
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.partition.PartitionObserver;
 import io.quorate.core.shard.request.Attachments.Tag;
@@ -118,7 +117,6 @@ public final class Pieces implements Holder {
         List<Connection> slow = new ArrayList<>(reservations.heldUp());
         if (hasProgressed) slow.addAll(longRun.connections());
         hasProgressed = false;
-        if (slow.isEmpty() || !shard.partitions().hasLevel(FeatureLevel.ONE_REDIS)) return;
         for (Connection each : slow) each.client().stillRuns();
     }
 

@@ -8,7 +8,6 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.partition.Target;
@@ -68,10 +67,6 @@ public record RangeCommands(Partitions partitions, long bytesMax) {
         if (count != null) {
             throw new Refusal("ERR a range table has leaders: AT " + count.word()
                     + " is for tables with replication=quorum (use linearizable, causal or eventual)");
-        }
-        if (!partitions.hasLevel(FeatureLevel.ONE_REDIS)) {
-            if (request.options().prefixes().isEmpty()) return;
-            throw new Refusal("ERR RANGE takes no prefix until `quorate upgrade finish`");
         }
         if (SessionState.levelOf(request).orElse(null) != ReadLevel.LINEARIZABLE) return;
         Table table = partitions.tableOf(KeySpan.bytes(Errors.quoted(request.arguments()[1]) + ':'));

@@ -6,8 +6,6 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.table.Lateness;
 import io.quorate.core.control.PartitionId;
-import io.quorate.core.feature.Feature;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.PartitionTable;
@@ -157,11 +155,6 @@ final class SlotPartitions implements Partitions {
     }
 
     @Override
-    public boolean hasLevel(int level) {
-        return map.hasLevel(level);
-    }
-
-    @Override
     public PipelineOrder pipelineOrder() {
         return map.pipelineOrder();
     }
@@ -271,22 +264,6 @@ final class SlotPartitions implements Partitions {
     }
 
     @Override
-    public boolean isKnownToAll(Feature feature) {
-        return map.level() >= feature.level();
-    }
-
-    @Override
-    public boolean isRaisedFor(Feature feature) {
-        return map.isRaisedTo(feature.level());
-    }
-
-    @Override
-    public void require(Feature feature) {
-        if (!(feature.isRaisedByRequest() ? isRaisedFor(feature) : isKnownToAll(feature)))
-            throw new Refusal(feature.refusal());
-    }
-
-    @Override
     public Table tableOf(byte[] key) {
         return map.tableOf(key);
     }
@@ -320,7 +297,6 @@ final class SlotPartitions implements Partitions {
     private List<Layout.Area> areasOfArrivals(String name) {
         Table table = map.tableOf(Lateness.prefixOf(name));
         if (!table.name().equals(name)) throw new Refusal(Lateness.noTable(name));
-        require(Feature.ARRIVALS);
         return map.siteOf(name).map(TableSite::areas).orElse(List.of());
     }
 
@@ -357,11 +333,6 @@ final class SlotPartitions implements Partitions {
             @Override
             public List<Area> areasOfArrivals(String table) {
                 return SlotPartitions.this.areasOfArrivals(table);
-            }
-
-            @Override
-            public boolean knowsCursors() {
-                return map.level() > FeatureLevel.FIRST;
             }
         });
     }

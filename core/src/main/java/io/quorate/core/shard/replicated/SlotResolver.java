@@ -9,8 +9,6 @@ import io.quorate.core.command.Levels;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.keyspace.Keyspace;
 import io.quorate.core.control.PartitionId;
-import io.quorate.core.feature.Feature;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.multi.TransactionCommands;
@@ -64,7 +62,6 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
             boolean usesKeys =
                     target.number() >= 0 && (isExec || !command.keys().isEmpty());
             if (!usesKeys || !SessionState.asksForCausal(request)) return target;
-            partitions.require(Feature.SESSIONS);
             return target.causal();
         }
         int slot = HashSlot.of(keys.getFirst());
@@ -122,10 +119,7 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
                 && !isWatch
                 && !MultiState.isWatching(connection)
                 && mayReadCopies(connection, level, demand);
-        if (isCausal) {
-            partitions.require(Feature.SESSIONS);
-            mayBeStale &= !command.is(Command.Flag.BLOCKING); // only the leader learns of new data at once
-        }
+        if (isCausal) mayBeStale &= !command.is(Command.Flag.BLOCKING); // only the leader learns of new data at once
         var target = new Target(
                 partitions.get(number), number, demand, mayWrite, mayBeStale, map.version(), tables, isCausal);
         return spans ? partitions.several(target) : target;
@@ -148,9 +142,6 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
         Connection connection = request.connection();
         RequestOptions options = request.options();
         if (options.database() != 0) throw Databases.withoutLeaders(table.name());
-        if (options.find(LevelCommands.COUNT) == Count.LOCAL_QUORUM && !map.isRaisedTo(FeatureLevel.REGIONS)) {
-            throw new Refusal("ERR the cluster has no regions, and so no local_quorum, until `quorate upgrade finish`");
-        }
         if (MultiState.isOpen(connection)) {
             throw new Refusal("ERR table '" + table.name() + "' has no leaders, and a transaction needs one: use a"
                     + " table with replication=log");
@@ -284,10 +275,10 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
                 || connection.kind() == Connection.Kind.DIRECT
                         && command.apart().isPresent()
                         && !MultiState.isOpen(connection);
-        if (isServed && map.hasTransactions() && map.hasLevel(FeatureLevel.ONE_REDIS) && Keyspace.maySpan(command))
+        if (isServed && map.hasTransactions()  && Keyspace.maySpan(command))
             return true;
         String step = Keyspace.maySpan(command)
-                ? " (use the plain port; after an upgrade, run `quorate upgrade finish`)"
+                ? " (use the plain port)"
                 : "";
         String all = "ERR '" + command.name() + "' is about the keys of all partitions, and so ";
         throw new Refusal(
@@ -300,7 +291,7 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
     /// table by hash never counts as whole: requests that work must not be refused after its first split.
     private Optional<Integer> wholeDefault(Connection connection) {
         boolean mayBeByHash =
-                !connection.seesCluster() && map.hasTransactions() && map.hasLevel(FeatureLevel.GATHERING);
+                !connection.seesCluster() && map.hasTransactions() ;
         List<Integer> first = map.partitions().stream()
                 .map(Layout.Area::partition)
                 .filter(map::isOfDefault)

@@ -5,7 +5,6 @@ import io.quorate.core.control.Change;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.control.TableEntry.Phase;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.shard.hold.LockTable;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.KeySearch;
@@ -121,14 +120,14 @@ final class TableDuties {
                 new KeySearch(partition, COMMITTED, table, entry.phase() == Phase.ERASING, () -> isUnderWay(entry));
         boolean hasTime = entry.isRelocating()
                 ? !entry.table().changes().isOff()
-                : entry.phase() == Phase.MOVING && map.keepsTimes() || handsLocksOver(entry);
+                : entry.phase() == Phase.MOVING  || handsLocksOver(entry);
         long millis = hasTime ? HybridTime.eraMillis(mark.time()) : 0;
         duties.put(entry, new Duty(entry, search, offset, millis));
     }
 
     /// True if the report names a time that no token of the table's locks is above.
     private boolean handsLocksOver(TableEntry entry) {
-        return entry.phase().isClosing() && map.hasLevel(FeatureLevel.SAFE_DEFAULTS);
+        return entry.phase().isClosing() && map.isCurrent();
     }
 
     /// The report of an earlier leader may end a task at any time, also between two ticks.

@@ -2,7 +2,6 @@ package io.quorate.core.shard.request;
 
 import io.quorate.core.command.Caller;
 import io.quorate.core.command.Refusal;
-import io.quorate.core.feature.Feature;
 import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.table.PipelineOrder;
@@ -119,22 +118,6 @@ public final class Connection implements Caller {
     @Override
     public boolean seesCluster() {
         return kind == Kind.DIRECT && !partitions.isAlone();
-    }
-
-    @Override
-    public Optional<String> whyOneDatabase() {
-        // The client's own node has admitted the database of a forwarded request.
-        return isNode() ? Optional.empty() : refusalOf(() -> partitions.require(Feature.DATABASES));
-    }
-
-    @Override
-    public Optional<String> whyNoStreams() {
-        return refusalOf(() -> partitions.require(Feature.STREAMS));
-    }
-
-    @Override
-    public Optional<String> whyNoFieldTimes() {
-        return refusalOf(() -> partitions.require(Feature.FIELD_TIMES));
     }
 
     @Override

@@ -12,8 +12,6 @@ public enum WaitReason {
     MEMORY(false),
     /// A copy of the partition's keys that has fallen behind the writes.
     COPY(true),
-    /// A higher feature level of the cluster, which the request has asked for.
-    LEVEL(true),
     /// The place of the one request that runs in pieces.
     PLACE(false),
     /// Keys that another request keeps for itself: the one in pieces, or a waiter that is about to take their data.

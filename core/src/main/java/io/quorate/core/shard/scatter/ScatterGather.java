@@ -13,7 +13,6 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.keyspace.Keyspace;
 import io.quorate.core.control.PartitionId;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.User;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.shard.coordinator.Moment;
@@ -261,7 +260,7 @@ public final class ScatterGather {
         boolean listsAll = Keyspace.maySpan(command) && !command.mayWrite()
                 || command.name().equals("locks");
         SlotMap map = partitions.map().orElseThrow();
-        boolean mayCheck = moments.areAvailable() && map.level() >= FeatureLevel.SAFE_DEFAULTS;
+        boolean mayCheck = moments.areAvailable() && map.runsCurrent();
         return listsAll && mayCheck ? new TablesCheck(plan, map.tablesStage()) : plan;
     }
 
@@ -300,11 +299,6 @@ public final class ScatterGather {
             if (areas.stream()
                     .noneMatch(area -> PartitionId.of(area.partition()).isLeaderless())) return areas;
             throw Databases.withoutLeaders(table);
-        }
-
-        @Override
-        public boolean knowsCursors() {
-            return all.knowsCursors();
         }
     }
 

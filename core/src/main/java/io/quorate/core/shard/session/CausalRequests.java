@@ -6,8 +6,6 @@ import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.feature.Feature;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.log.Position;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
@@ -73,9 +71,7 @@ public record CausalRequests(ShardContext shard) {
 
     /// True if the level of a connection applies to the parts of a split command.
     public boolean hasLevels(Command command) {
-        return command.readsRange()
-                ? shard.partitions().hasLevel(FeatureLevel.ONE_REDIS)
-                : !command.keys().isEmpty();
+        return command.readsRange() || !command.keys().isEmpty();
     }
 
     /// True if the parts of a split command are causal.
@@ -92,7 +88,6 @@ public record CausalRequests(ShardContext shard) {
             if (table.quorum().isEmpty()) isCausal |= table.read() == ReadLevel.CAUSAL;
             else if (isAsked) throw withoutLeaders(table);
         }
-        if (isCausal) shard.partitions().require(Feature.SESSIONS);
         return isCausal;
     }
 

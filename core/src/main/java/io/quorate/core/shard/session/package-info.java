@@ -1,6 +1,6 @@
 /// Consistency levels, causal sessions and receipts. Begin at [SessionState], then [CausalRequests].
 ///
-/// May use `command`, `control`, `feature`, `identity`, `log`, `partition`, `rule`, `shard.env`, `shard.partition`,
+/// May use `command`, `control`, `identity`, `log`, `partition`, `rule`, `shard.env`, `shard.partition`,
 /// `shard.request`, `shard.slots`, `table`, `wire`.
 @NullMarked
 package io.quorate.core.shard.session;

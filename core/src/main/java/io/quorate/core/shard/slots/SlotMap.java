@@ -6,7 +6,6 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.Placement;
 import io.quorate.core.control.TableEntry;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.HashSlot;
@@ -78,7 +77,7 @@ public interface SlotMap {
             sink.putVarint(area.partition());
             sink.putVarint(spanVersion(area.partition()));
         }
-        if (hasLevel(FeatureLevel.SAFE_DEFAULTS)) sink.putLong(tablesStage());
+        if (isCurrent()) sink.putLong(tablesStage());
         return KeyHash.of(sink.toByteArray());
     }
 
@@ -159,11 +158,6 @@ public interface SlotMap {
         return 0;
     }
 
-    /// True if a table that moves takes its time along: the cluster may have answered `WATERMARK`.
-    default boolean keepsTimes() {
-        return false;
-    }
-
     /// The reason why a process must not promise a time for a partition without a leader; empty if it may.
     default Optional<String> whyNoTime(int partition, ProcessId process) {
         return Optional.empty();
@@ -216,24 +210,18 @@ public interface SlotMap {
         return node.toString();
     }
 
-    /// The [FeatureLevel] that all nodes of the cluster support now.
-    default int level() {
-        return FeatureLevel.NEWEST;
-    }
-
-    /// True if the cluster decides and writes by a [FeatureLevel], now and later. If not, asks for that, which happens
-    /// once all nodes know the level.
-    default boolean isRaisedTo(int level) {
+    /// See [io.quorate.core.control.Metadata#runsCurrent].
+    default boolean runsCurrent() {
         return true;
     }
 
-    /// True if the cluster is raised to [FeatureLevel#TRANSACTIONS]. Does not ask for that level.
+    /// True if a request may have keys of several partitions.
     default boolean hasTransactions() {
         return false;
     }
 
-    /// True if the cluster is raised to a [FeatureLevel]. Does not ask for that level.
-    default boolean hasLevel(int level) {
+    /// See [io.quorate.core.control.Metadata#isCurrent].
+    default boolean isCurrent() {
         return true;
     }
 
@@ -242,8 +230,7 @@ public interface SlotMap {
         return PipelineOrder.CONNECTION;
     }
 
-    /// True if a key's table is not `default`, and the cluster is raised to [FeatureLevel#ARRIVALS]. Does not ask for
-    /// that level, so ordinary writes leave the way back to the previous release open.
+    /// True if a key's table is not `default`.
     default boolean keepsArrivals(byte[] key) {
         return false;
     }

@@ -14,7 +14,6 @@ import io.quorate.core.control.Spans;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.control.TableEntry.Phase;
 import io.quorate.core.control.Tables;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -96,21 +95,13 @@ public final class TableMap implements SlotMap {
     }
 
     @Override
-    public boolean isRaisedTo(int level) {
-        Metadata now = newest.get();
-        if (now.level() >= level) return true;
-        if (now.members().level() >= level) proposer.accept(new Change.Raised(level));
-        return false;
-    }
-
-    @Override
     public boolean hasTransactions() {
-        return hasLevel(FeatureLevel.TRANSACTIONS);
+        return true;
     }
 
     @Override
-    public boolean hasLevel(int level) {
-        return newest.get().level() >= level;
+    public boolean isCurrent() {
+ return newest.get().isCurrent();
     }
 
     @Override
@@ -121,7 +112,7 @@ public final class TableMap implements SlotMap {
     @Override
     public boolean keepsArrivals(byte[] key) {
         refresh();
-        return known.level() >= FeatureLevel.ARRIVALS && byPrefix.find(key) != null;
+        return  byPrefix.find(key) != null;
     }
 
     @Override
@@ -429,11 +420,6 @@ public final class TableMap implements SlotMap {
         return newest.get().tables().times().rewoundMillis();
     }
 
-    @Override
-    public boolean keepsTimes() {
-        return newest.get().level() >= FeatureLevel.WATERMARKS;
-    }
-
     /// A table that leaves takes a time along, which no later promise may pass. Metadata that lacks the start of a
     /// process may be older than what the process before it knew about that.
     @Override
@@ -444,8 +430,7 @@ public final class TableMap implements SlotMap {
         boolean isLeaving = tablesOf(partition).stream()
                 .findFirst()
                 .flatMap(table -> siteOf(table.name()))
-                .map(site -> site.whyClosed().isPresent())
-                .orElseGet(this::keepsTimes);
+                .map(site -> site.whyClosed().isPresent()).orElse(true);
         return isLeaving ? Optional.of("the table is being altered or dropped") : Optional.empty();
     }
 
@@ -485,8 +470,8 @@ public final class TableMap implements SlotMap {
     }
 
     @Override
-    public int level() {
-        return newest.get().members().level();
+    public boolean runsCurrent() {
+ return newest.get().runsCurrent();
     }
 
     @Override

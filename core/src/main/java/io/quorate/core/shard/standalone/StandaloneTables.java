@@ -4,7 +4,6 @@ import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.commitlog.Room;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.shard.load.HotKeys;
 import io.quorate.core.shard.partition.Backpressure;
@@ -17,7 +16,6 @@ import io.quorate.core.shard.slots.ByPrefix;
 import io.quorate.core.shard.slots.FeedMap;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.NotResidentException;
-import io.quorate.core.store.RowForm;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
@@ -94,8 +92,6 @@ public final class StandaloneTables implements TableCatalog {
     /// The division of `default` that the node asks for when it forms a cluster. Here one partition has all keys.
     private final Division division;
 
-    private final Predicate<RowForm> marksFormat;
-
     private @Nullable PartitionContext parts;
     private @Nullable Partition partition;
     private @Nullable OrderBuilder order;
@@ -126,14 +122,7 @@ public final class StandaloneTables implements TableCatalog {
 
     /// @param division see the option `partition`
     public StandaloneTables(Division division) {
-        this(division, _ -> true);
-    }
-
-    /// @param marksFormat marks the data folder, and is false if that fails: older programs cannot read the options
-    ///     `once` and `commit-wait`
-    public StandaloneTables(Division division, Predicate<RowForm> marksFormat) {
         this.division = division;
-        this.marksFormat = marksFormat;
     }
 
     /// Sets the partition and the shard that the tables belong to.
@@ -457,27 +446,6 @@ public final class StandaloneTables implements TableCatalog {
         changed();
     }
 
-    /// Marks the data folder for a table that older programs cannot read.
-    ///
-    /// @return the refusal if that fails
-    private Optional<String> markFormat(Definition definition) {
-        int level = switch (definition) {
-            case Definition.Created(Table table) -> table.levelNeeded();
-            case Definition.Adopted(Table table) -> table.levelNeeded();
-            case Definition.Altered(Table table) -> table.levelNeeded();
-            case Definition.Dropped _ -> FeatureLevel.FIRST;
-        };
-        RowForm form = level >= FeatureLevel.FEEDS
-                ? RowForm.FEEDS
-                : level >= FeatureLevel.CAPACITY
-                        ? RowForm.CAPACITY
-                        : level < FeatureLevel.TRANSACTIONS
-                                ? RowForm.KEPT
-                                : level < FeatureLevel.MOVES ? RowForm.COMMIT_WAIT : RowForm.SPREAD;
-        if (level < FeatureLevel.KEPT_ROWS || marksFormat.test(form)) return Optional.empty();
-        return Optional.of("the file FORMAT cannot be written: the node's log says more");
-    }
-
     private Optional<String> refusalOfDefault(Table table) {
         if (table.quorum().isEmpty() && table.equals(withOwnOptions(own, table))) return Optional.empty();
         return Optional.of("the durability of table default is that of the node: see its configuration (a single node"
@@ -576,11 +544,6 @@ public final class StandaloneTables implements TableCatalog {
         Feeds written = feeds.after(now.definition, parts().env()::random, transaction);
         WriteSet writeSet = transaction.writeSet();
         if (backpressure.room(writeSet) != Room.READY) return;
-        Optional<String> unmarked = markFormat(now.definition);
-        if (unmarked.isPresent()) {
-            end(now, new Outcome.Refused(unmarked.get()));
-            return;
-        }
         now.offset = partition().append(writeSet, target(true).demand());
         ofCluster = kept.get(TableName.DEFAULT);
         if (altered != null) own = altered;

@@ -12,7 +12,6 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.feature.Feature;
 import io.quorate.core.quorum.QuorumReplica;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
@@ -120,7 +119,6 @@ public final class Watermarks {
     private Course gather(byte[][] arguments, Layout layout, long seed) {
         String table = Errors.quoted(arguments[1]);
         TableSite site = siteOf(table);
-        partitions.require(Feature.WATERMARKS);
         return new WatermarkPlan(table, site, env.wallMillis(), this, partitions, rules);
     }
 

@@ -1,6 +1,6 @@
 /// The time up to which a table is complete. Begin at [Watermarks].
 ///
-/// May use `command`, `control`, `feature`, `quorum`, `rule`, `shard.env`, `shard.partition`, `shard.slots`, `store`,
+/// May use `command`, `control`, `quorum`, `rule`, `shard.env`, `shard.partition`, `shard.slots`, `store`,
 /// `table`, `time`.
 @NullMarked
 package io.quorate.core.shard.watermark;

@@ -68,33 +68,10 @@ class TableMapTest {
     }
 
     @Test
-    void theFirstUseOfSomethingNewRaisesAClusterWhoseNodesAllKnowIt() {
-        List<Change> proposed = new ArrayList<>();
-        var asking = new TableMap(() -> metadata, proposed::add, null);
-        form();
-        assertThat(asking.isRaisedTo(FeatureLevel.DATABASES)).isFalse();
-        assertThat(proposed).isEmpty();
-        for (long id = 1; id <= 3; id++) {
-            Description newer = newcomer(id).description().at(FeatureLevel.DATABASES);
-            make(new Change.Started(new Newcomer(new ProcessId(new NodeId(id), 2), newer)));
-        }
-        assertThat(asking.isRaisedTo(FeatureLevel.DATABASES)).isFalse();
-        assertThat(proposed).containsExactly(new Change.Raised(FeatureLevel.DATABASES));
-        proposed.forEach(this::make);
-        assertThat(asking.isRaisedTo(FeatureLevel.DATABASES)).isTrue();
-    }
-
-    @Test
-    void onlyNamedTablesOfARaisedClusterKeepArrivals() {
+    void onlyNamedTablesKeepArrivals() {
         byte[] key = "t:1".getBytes(StandardCharsets.UTF_8);
         form();
         create(Preset.STRONG.table("t"));
-        for (long id = 1; id <= 3; id++) {
-            Description newer = newcomer(id).description().at(FeatureLevel.ARRIVALS);
-            make(new Change.Started(new Newcomer(new ProcessId(new NodeId(id), 2), newer)));
-        }
-        assertThat(map.keepsArrivals(key)).isFalse();
-        make(new Change.Raised(FeatureLevel.ARRIVALS));
         assertThat(map.keepsArrivals(key)).isTrue();
         assertThat(map.keepsArrivals("other:1".getBytes(StandardCharsets.UTF_8)))
                 .isFalse();
@@ -104,10 +81,10 @@ class TableMapTest {
     void noTimeIsPromisedWhileATableLeavesNorByAProcessThatMayHaveForgottenThat() {
         form();
         for (long id = 1; id <= 3; id++) {
-            Description newer = newcomer(id).description().at(FeatureLevel.WATERMARKS);
+            Description newer = newcomer(id).description().at(FeatureLevel.CURRENT);
             make(new Change.Started(new Newcomer(new ProcessId(new NodeId(id), 2), newer)));
         }
-        make(new Change.Raised(FeatureLevel.WATERMARKS));
+        make(new Change.Raised(FeatureLevel.CURRENT));
         Table loose = Preset.AVAILABLE.table("loose");
         create(loose);
         var all = new ReplicaSet(List.of(new NodeId(1), new NodeId(2), new NodeId(3)));
@@ -181,10 +158,10 @@ class TableMapTest {
     void mapsFromBeforeAndAfterTheOpeningOfATableDiffer() {
         form();
         for (long id = 1; id <= 3; id++) {
-            Description newer = newcomer(id).description().at(FeatureLevel.SAFE_DEFAULTS);
+            Description newer = newcomer(id).description().at(FeatureLevel.CURRENT);
             make(new Change.Started(new Newcomer(new ProcessId(new NodeId(id), 2), newer)));
         }
-        make(new Change.Raised(FeatureLevel.SAFE_DEFAULTS));
+        make(new Change.Raised(FeatureLevel.CURRENT));
         create(Preset.STRONG.table("clicks"));
         SlotMap opening = map.fixed();
         for (int partition = 0; partition < PARTITIONS; partition++) close("clicks", partition);
@@ -235,10 +212,10 @@ class TableMapTest {
     void onePartitionHasAllKeysOfATable() {
         form();
         for (long id = 1; id <= 3; id++) {
-            Description upgraded = newcomer(id).description().at(FeatureLevel.NEWEST);
+            Description upgraded = newcomer(id).description().at(FeatureLevel.CURRENT);
             make(new Change.Started(new Newcomer(new ProcessId(new NodeId(id), 2), upgraded)));
         }
-        make(new Change.Raised(FeatureLevel.ONE_PARTITION));
+        make(new Change.Raised(FeatureLevel.CURRENT));
         Table jobs = TableOptions.created("jobs", List.of("partition=one"));
         make(new Change.PlacementAdded(jobs.placement(), List.of(ReplicaSet.of(List.of(new NodeId(2))))));
         create(jobs);
@@ -282,6 +259,5 @@ class TableMapTest {
         form();
         assertThat(map.nameOf(new NodeId(2))).isEqualTo("n2");
         assertThat(map.nameOf(new NodeId(9))).isEqualTo(new NodeId(9).toString());
-        assertThat(map.level()).isEqualTo(metadata.members().level());
     }
 }

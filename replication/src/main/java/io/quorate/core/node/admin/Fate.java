@@ -73,7 +73,7 @@ final class Fate {
                 hasGone
                         ? "table " + name + " was dropped while it was being altered"
                         : "table " + name
-                                + " was not altered: it has keys, and so keeps its replication and salt, and before `quorate upgrade finish` also its n, zones and partition (create a table with the options that you want, and copy them)";
+                                + " was not altered: it has keys, and so keeps its replication and salt (create a table with the options that you want, and copy them)";
             case Definition.Dropped _ ->
                 "table " + name + " was not dropped: it has keys (TABLE DROP " + name + " FORCE deletes them)";
         };

@@ -3,7 +3,6 @@ package io.quorate.core.node.admin;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.LibraryList;
 import io.quorate.core.control.Metadata;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.rule.Rules;
 import java.util.List;
@@ -40,10 +39,6 @@ public final class LibraryRequests {
         /// The last plan is committed, or has asked for no change.
         record Done() implements Outcome {}
 
-        /// Nothing was changed, because the log cannot take libraries yet: a node runs an older release, or is away
-        /// and may return with one. This node is in reach of a majority.
-        record NotRaised() implements Outcome {}
-
         /// Nothing was changed.
         record Refused(String reason) implements Outcome {}
 
@@ -58,9 +53,6 @@ public final class LibraryRequests {
 
         /// True if the metadata has every decision made before a moment. If not, a majority is asked.
         boolean confirms(long nanos);
-
-        /// True if the heartbeats of all members arrive here.
-        boolean hearsAll();
 
         void propose(Change change);
     }
@@ -89,7 +81,7 @@ public final class LibraryRequests {
 
     /// The metadata has changed.
     public void changed() {
-        follower.accept(cluster.metadata().libraries());
+        if (cluster.metadata().index() > 0) follower.accept(cluster.metadata().libraries());
         queue.advance();
     }
 
@@ -137,32 +129,17 @@ public final class LibraryRequests {
         }
 
         private @Nullable Outcome begin(EditQueue.Progress it, Metadata now) {
-            if (now.level() < FeatureLevel.LIBRARIES && !mayRaise(now, FeatureLevel.LIBRARIES)) {
-                return new Outcome.NotRaised();
-            }
             Plan plan = edit.plan(now.libraries());
             if (plan == null) return new Outcome.Done();
             Change.LibrariesChanged change = difference(now.libraries(), plan);
-            // While a node is away or knows no pieces, a large change has to get through as one entry.
-            boolean isLarge = LibraryList.bytesOf(change.written().values()) > entryBytesMax;
-            boolean wantsPieces = isLarge && mayRaise(now, FeatureLevel.LIBRARY_PIECES);
-            int level = wantsPieces ? FeatureLevel.LIBRARY_PIECES : FeatureLevel.LIBRARIES;
-            if (now.level() < level) {
-                cluster.propose(new Change.Raised(level));
-                return null;
-            }
             if (now.apply(change, Rules.ALL) instanceof Metadata.Outcome.Refused(String reason)) {
                 return new Outcome.Refused(reason);
             }
             it.proposal = new EditQueue.Proposal(change, change.version(), change.wish());
-            boolean isCut = isLarge && now.level() >= FeatureLevel.LIBRARY_PIECES;
+            boolean isCut = LibraryList.bytesOf(change.written().values()) > entryBytesMax;
             upload = new LibraryUpload(change, isCut, entryBytesMax, env.monotonicNanos());
             propose(now);
             return null;
-        }
-
-        private boolean mayRaise(Metadata now, int level) {
-            return now.members().level() >= level && cluster.hearsAll();
         }
 
         private void propose(Metadata now) {

@@ -6,7 +6,6 @@ import io.quorate.core.control.Outage;
 import io.quorate.core.control.Ring;
 import io.quorate.core.control.TableEntry;
 import io.quorate.core.control.TableEntry.Phase;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.diagnostics.DiscardSurvey;
 import io.quorate.core.node.diagnostics.FigureSurvey;
@@ -61,10 +60,6 @@ public final class TableRequests implements TableCatalog {
     private @Nullable Distribution distribution;
     private BiConsumer<Table, Consumer<Optional<Geography>>> locator = TableCatalog.super::locate;
     private Supplier<Optional<String>> moveRefusal = Optional::empty;
-    private KeyProbe probe = (_, then) -> {
-        then.accept(KeyProbe.Result.NONE);
-        return () -> {};
-    };
 
     /// A definition, and the client that waits for it.
     private static final class Waiting {
@@ -74,10 +69,6 @@ public final class TableRequests implements TableCatalog {
         final long wish;
         final Consumer<Outcome> then;
         long untilNanos;
-        /// True while keys are searched. Nothing is proposed meanwhile, and the time limit begins anew afterwards.
-        boolean isProbing;
-        /// Ends that search.
-        Runnable endProbe = () -> {};
         /// Version of the table that the request refers to; 0 if there was none. The request may be sent more
         /// than once, but must not affect a table that has replaced this one.
         final long known;
@@ -121,16 +112,7 @@ public final class TableRequests implements TableCatalog {
             seenIndex = now.index();
         }
 
-        /// The next change of the metadata on the way to the definition. An older program may not know the table's
-        /// options, so the cluster is first raised to their level, if all its nodes know that.
-        Change next(Metadata now) {
-            Change change = change(now);
-            boolean isRaising = change.levelNeeded() > now.level()
-                    && change.levelNeeded() <= now.members().level();
-            return isRaising ? new Change.Raised(change.levelNeeded()) : change;
-        }
-
-        private Change change(Metadata now) {
+        Change change(Metadata now) {
             return switch (definition) {
                 case Definition.Created(Table table) -> new Change.TableCreated(table, now.index(), wish);
                 case Definition.Adopted(Table table) -> new Change.TableAdopted(table, now.index(), wish);
@@ -189,8 +171,7 @@ public final class TableRequests implements TableCatalog {
 
     @Override
     public TableSetting setting() {
-        return Ring.settingOf(
-                        metadata.get().members().takingPart(), metadata.get().level() >= FeatureLevel.TRANSACTIONS)
+        return Ring.settingOf(metadata.get().members().takingPart())
                 .with(metadata.get().members().pipelineOrder());
     }
 
@@ -243,9 +224,7 @@ public final class TableRequests implements TableCatalog {
             return;
         }
         waiting.add(asked);
-        asked.isProbing = raisesBeforeSearch(asked, now);
-        if (asked.isProbing) asked.endProbe = probe.search(definition.name(), result -> probed(asked, result));
-        else proposer.accept(asked.next(now));
+        proposer.accept(asked.change(now));
     }
 
     @Override
@@ -257,47 +236,16 @@ public final class TableRequests implements TableCatalog {
         distribution = its;
     }
 
-    /// Sets the search for keys that precedes a raise of the feature level.
-    public void probeWith(KeyProbe keys) {
-        probe = keys;
-    }
-
     /// Adds a source of this node's figures, which gets the name of a table.
     public void measureWith(BiConsumer<String, TableFigures> source) {
         figures.measureWith(source);
-    }
-
-    /// True if a definition raises the cluster for good, and may then be refused for keys in its way.
-    private static boolean raisesBeforeSearch(Waiting asked, Metadata now) {
-        return asked.next(now) instanceof Change.Raised
-                && trial(asked, now) instanceof Metadata.Outcome.Changed(Metadata begun)
-                && begun.tables()
-                        .find(asked.definition.name())
-                        .filter(entry -> entry.phase().isClosing())
-                        .isPresent();
-    }
-
-    private void probed(Waiting it, KeyProbe.Result result) {
-        it.isProbing = false;
-        it.untilNanos = env.monotonicNanos() + PATIENCE_NANOS;
-        if (it.outcome != null) return;
-        switch (result) {
-            case NONE -> propose(it);
-            case FOUND -> end(it, new Outcome.Refused(Fate.givenUp(it.definition, false)));
-            case UNKNOWN ->
-                end(
-                        it,
-                        new Outcome.Refused(
-                                "table " + it.definition.name()
-                                        + ": nothing was done, because a partition could not be searched for its keys in time: try again"));
-        }
     }
 
     private Optional<String> refusal(Waiting asked, Metadata now) {
         if (waiting.size() >= WAITING_MAX) {
             return Optional.of(WAITING_MAX + " definitions of tables are waiting: try again later");
         }
-        boolean isMove = trial(asked, now) instanceof Metadata.Outcome.Changed(Metadata begun)
+        boolean isMove = now.apply(asked.change(now), Rules.ALL) instanceof Metadata.Outcome.Changed(Metadata begun)
                 && begun.tables()
                         .find(asked.definition.name())
                         .flatMap(TableEntry::former)
@@ -310,21 +258,12 @@ public final class TableRequests implements TableCatalog {
         moveRefusal = reason;
     }
 
-    /// The reason why a definition cannot begin. The cluster is not raised for one that is refused afterwards.
+    /// The reason why a definition cannot begin.
     private Optional<String> refusalOf(Waiting asked, Metadata now) {
         if (abandonment(asked, now).isPresent()) return Optional.empty();
-        return trial(asked, now) instanceof Metadata.Outcome.Refused(String reason)
+        return now.apply(asked.change(now), Rules.ALL) instanceof Metadata.Outcome.Refused(String reason)
                 ? Optional.of(reason)
                 : Optional.empty();
-    }
-
-    /// The metadata as it would be once a definition has begun.
-    private static Metadata.Outcome trial(Waiting asked, Metadata now) {
-        Change next = asked.next(now);
-        Metadata.Outcome outcome = now.apply(next, Rules.ALL);
-        return next instanceof Change.Raised && outcome instanceof Metadata.Outcome.Changed(Metadata raised)
-                ? raised.apply(asked.change(now), Rules.ALL)
-                : outcome;
     }
 
     /// The change that ends a forced drop whose table waits for partitions without a majority, be it for this
@@ -366,9 +305,7 @@ public final class TableRequests implements TableCatalog {
     /// requests whose time is up.
     public void tick() {
         for (Waiting each : List.copyOf(waiting)) {
-            if (each.isProbing) {
-                if (env.monotonicNanos() > each.untilNanos) each.endProbe.run();
-            } else if (env.monotonicNanos() > each.untilNanos) {
+            if (env.monotonicNanos() > each.untilNanos) {
                 end(each, new Outcome.Uncertain(late(each)));
             } else if (each.outcome != null) {
                 reach.ask(each.decidedIndex);
@@ -383,7 +320,7 @@ public final class TableRequests implements TableCatalog {
         Optional<Change> abandonment = abandonment(it, metadata.get());
         if (abandonment.isEmpty()) {
             it.unblockedNanos = env.monotonicNanos();
-            if (it.version == 0) proposer.accept(it.next(metadata.get()));
+            if (it.version == 0) proposer.accept(it.change(metadata.get()));
         } else if (env.monotonicNanos() - it.unblockedNanos > FORCE_NANOS) {
             it.isAbandoning = true;
             proposer.accept(abandonment.get());

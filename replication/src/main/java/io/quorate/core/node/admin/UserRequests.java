@@ -4,7 +4,6 @@ import io.quorate.core.control.Change;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.UserList;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.rule.Rules;
@@ -127,10 +126,6 @@ public final class UserRequests {
 
         private @Nullable Outcome begin(EditQueue.Progress it, Metadata now) {
             if (now.index() == 0) return null;
-            if (now.members().level() < FeatureLevel.USERS) {
-                return new Outcome.Refused("users need feature level " + FeatureLevel.USERS + ", and a node knows only "
-                        + now.members().level() + ": upgrade all nodes first");
-            }
             return switch (edit.plan(now.users())) {
                 case Plan.Refuse(String reason) -> new Outcome.Refused(reason);
                 case Plan.Make make -> propose(it, make, now);
@@ -141,11 +136,6 @@ public final class UserRequests {
             String excess = UserList.excess(make.rulesByName()).orElse(null);
             if (excess != null) return new Outcome.Refused(excess);
             boolean areAllInReach = unheard().isEmpty();
-            if (now.level() < FeatureLevel.USERS) {
-                if (!areAllInReach) return absence(it);
-                proposer.accept(new Change.Raised(FeatureLevel.USERS));
-                return null;
-            }
             // A node that has never heard of users may go by its own settings when it starts, even without a majority.
             needsAll = make.changesDefault() && !now.users().isKnownToAll();
             if (areAllInReach && !now.users().isKnownToAll() && !absent().isEmpty()) {

@@ -5,11 +5,9 @@ import io.quorate.core.commitlog.DiskState;
 import io.quorate.core.commitlog.LogRecord;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.identity.Distances;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
-import io.quorate.core.identity.Versioned;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.CommitLogJournal;
 import io.quorate.core.log.Confirmations;
@@ -139,18 +137,7 @@ public final class Replicas {
     }
 
     private void send(NodeId peer, ShardMessage message) {
-        if (isRead(peer, message)) MessageCodec.encode(message, outbox.urgentlyTo(shard.on(peer)));
-    }
-
-    /// True if the program on another node knows messages of this kind; otherwise it would close the connection.
-    public boolean isRead(NodeId peer, Versioned message) {
-        int needed = message.levelNeeded();
-        return needed == FeatureLevel.FIRST || needed <= env.level(peer);
-    }
-
-    /// The feature level of the program on another node: see [NodeEnv#level].
-    public int level(NodeId peer) {
-        return env.level(peer);
+        MessageCodec.encode(message, outbox.urgentlyTo(shard.on(peer)));
     }
 
     /// This shard. Its replicas talk only to the shards of the same number.
@@ -361,13 +348,7 @@ public final class Replicas {
         }
 
         @Override
-        public int level(NodeId node) {
-            return env.level(node);
-        }
-
-        @Override
         public void send(NodeId peer, Message message) {
-            if (!isRead(peer, message)) return;
             if (message instanceof Message.Chunk && supplyOf(peer) != Supply.ALL) return;
             if (partition == PartitionId.SYSTEM.code()) {
                 MessageCodec.encode(partition, message, outbox.urgentlyTo(shard.on(peer)));

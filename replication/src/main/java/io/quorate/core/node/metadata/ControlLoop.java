@@ -6,6 +6,7 @@ import io.quorate.core.control.Decisions;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Observations;
 import io.quorate.core.control.ReplicaSet;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.membership.RecentDelays;
@@ -53,7 +54,7 @@ public final class ControlLoop {
     /// A decision looks at every partition, so a cluster in which nothing changes gets fewer.
     private final Lull lull;
 
-    /// @param levels the [io.quorate.core.identity.FeatureLevel] of the process that runs on a node now
+    /// @param levels the [FeatureLevel] of the process that runs on a node now
     /// @param repairAfterNanos the silence after which a member is dead; 0 for never
     public ControlLoop(
             NodeConfig config,
@@ -132,7 +133,7 @@ public final class ControlLoop {
         }
         delays.keySet().removeAll(ended);
         List<Change> conditions = controller.nextConditions(nowNanos, metadata, delays, repairAfterNanos.getAsLong());
-        conditions.forEach(system::append);
+        if (!metadata.isOutdated()) conditions.forEach(system::append);
         for (Decisions.HandOver wish : decisions.handOvers()) handOver(metadata, wish);
         Optional<ReplicaSet> voters = controller.nextVoters(ReplicaSet.of(system.voters()), metadata);
         voters.ifPresent(set -> system.changeVoters(set.nodes()));
@@ -150,16 +151,26 @@ public final class ControlLoop {
         return change instanceof Change.Removed(NodeId node) && system.voters().contains(node);
     }
 
-    /// True if all nodes can read a change. Before the cluster's level is raised, each node must be connected and
-    /// know the new level: an older program may have started a moment ago, and not be named in the metadata yet.
-    /// A change that ends an outage does not wait for silent nodes: an older program is refused when it returns.
+    /// True if all nodes can read a change.
+    ///
+    /// Before an upgrade is finished, each node must be connected and run this release: the last one may have
+    started a
+    /// moment ago, and not be named in the metadata yet. In an [outdated][Metadata#isOutdated] cluster the last
+    release
+    /// would refuse most changes that this one applies, so only partitions get leaders there.
     public boolean isRead(Change change, Metadata metadata, Predicate<NodeId> isSilent) {
-        int level = change.levelNeeded();
-        boolean isForced = change.endsOutage() && level > metadata.level();
-        if (!isForced && !(change instanceof Change.Raised)) return level <= metadata.level();
-        return metadata.members().byId().keySet().stream()
-                .filter(metadata.members()::isPresent)
-                .allMatch(node -> level <= levels.applyAsInt(node) || isForced && isSilent.test(node));
+        SortedSet<NodeId> nodes = metadata.members().present();
+        return switch (change) {
+            case Change.Raised(int level) ->
+                level == FeatureLevel.PREVIOUS || nodes.stream().allMatch(this::runsCurrent);
+            case Change.RaisedByMajority _ -> nodes.stream().allMatch(isSilent.or(this::runsCurrent));
+            case Change.Started _, Change.EpochGiven _, Change.Established _ -> true;
+            default -> !metadata.isOutdated();
+        };
+    }
+
+    private boolean runsCurrent(NodeId node) {
+        return levels.applyAsInt(node) >= FeatureLevel.CURRENT;
     }
 
     /// Reports are addressed to one reign over `system`: the next begins without any.

@@ -3,9 +3,7 @@ package io.quorate.core.node.transport;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionReport;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.identity.Versioned;
 import io.quorate.core.log.Position;
 import io.quorate.core.quorum.DiscardPart;
 import io.quorate.core.store.RowKey;
@@ -21,7 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Messages between nodes about the cluster. Each may be lost, repeated, late and out of order.
-public sealed interface ControlMessage extends Versioned {
+public sealed interface ControlMessage {
     /// Proposes a change to the leader of `system`, as far as the sender knows it. Sent again until the metadata
     /// shows that the change was made, or that it is no longer needed.
     ///
@@ -46,11 +44,6 @@ public sealed interface ControlMessage extends Versioned {
 
         public Proposed passedOn() {
             return new Proposed(change, true, seen);
-        }
-
-        @Override
-        public int levelNeeded() {
-            return change.levelNeeded();
         }
     }
 
@@ -90,12 +83,7 @@ public sealed interface ControlMessage extends Versioned {
 
     /// Reports to the controller how late the sender has answered lately: see
     /// [io.quorate.core.membership.RecentDelays].
-    record Delayed(long nanos) implements ControlMessage {
-        @Override
-        public int levelNeeded() {
-            return FeatureLevel.REPAIR;
-        }
-    }
+    record Delayed(long nanos) implements ControlMessage {}
 
     /// Acknowledges a [Reported].
     record Noted(long epoch, long number) implements ControlMessage {}
@@ -141,31 +129,16 @@ public sealed interface ControlMessage extends Versioned {
     /// @param number counts the questions of that process
     /// @param from where the last part has ended; empty at the beginning
     record DiscardsAsked(long start, long number, PartitionId partition, Optional<RowKey> from)
-            implements ControlMessage {
-        @Override
-        public int levelNeeded() {
-            return FeatureLevel.LEADERLESS;
-        }
-    }
+            implements ControlMessage {}
 
     /// Answers [DiscardsAsked].
-    record DiscardsTold(long start, long number, PartitionId partition, DiscardPart part) implements ControlMessage {
-        @Override
-        public int levelNeeded() {
-            return FeatureLevel.LEADERLESS;
-        }
-    }
+    record DiscardsTold(long start, long number, PartitionId partition, DiscardPart part) implements ControlMessage {}
 
     /// Asks a partition's leader which of these entries are in its log. Sent for a removed replica that has dropped
     /// them.
     record EntriesSought(PartitionId partition, SortedSet<Position> entries) implements ControlMessage {
         public EntriesSought {
             entries = Collections.unmodifiableSortedSet(new TreeSet<>(entries));
-        }
-
-        @Override
-        public int levelNeeded() {
-            return 1;
         }
     }
 
@@ -175,11 +148,6 @@ public sealed interface ControlMessage extends Versioned {
         public EntriesJudged {
             kept = Collections.unmodifiableSortedSet(new TreeSet<>(kept));
             lost = Collections.unmodifiableSortedSet(new TreeSet<>(lost));
-        }
-
-        @Override
-        public int levelNeeded() {
-            return 1;
         }
     }
 

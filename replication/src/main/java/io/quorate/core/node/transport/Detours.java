@@ -1,7 +1,6 @@
 package io.quorate.core.node.transport;
 
 import io.quorate.core.control.Metadata;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.membership.Membership;
 import io.quorate.core.membership.Row;
@@ -25,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 /// ```
 /// frame:  | kind u8 | length u32 | from | to | is urgent u8 | frame |
 /// ```
-///
-/// Programs of the first [FeatureLevel] skip such messages, so they cannot serve as the third node.
 public final class Detours implements NodeEnv {
     public static final int KIND = 253;
 
@@ -113,7 +110,6 @@ public final class Detours implements NodeEnv {
             if (target.hears(self) || !isAlive(own, target.observer())) continue;
             rows.stream()
                     .skip(1)
-                    .filter(row -> env.level(row.observer()) > FeatureLevel.FIRST)
                     .filter(row -> row.hears(self) && own.hears(row.observer()) && target.hears(row.observer()))
                     .findFirst()
                     .ifPresent(helper -> helpers.put(target.observer(), helper.observer()));

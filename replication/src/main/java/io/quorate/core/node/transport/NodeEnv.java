@@ -22,10 +22,9 @@ public interface NodeEnv extends Timers {
     /// @param isUrgent whether it should overtake everything that waits to be sent
     void send(NodeId to, byte[] frame, boolean isUrgent);
 
-    /// The [FeatureLevel] of the process that a frame to this node would reach now; that of the first release while
-    /// none is connected.
+    /// The [FeatureLevel] of the process that a frame to this node would reach now; 0 while none is connected.
     default int level(NodeId node) {
-        return FeatureLevel.NEWEST;
+        return FeatureLevel.CURRENT;
     }
 
     /// The commit log may have room again for writes that wait for it.

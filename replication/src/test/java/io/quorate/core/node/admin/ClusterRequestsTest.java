@@ -3,14 +3,10 @@ package io.quorate.core.node.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.control.Change;
-import io.quorate.core.control.Description;
-import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionState;
 import io.quorate.core.control.Rearrangement;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -29,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /// Replies to clients that request changes to the cluster.
@@ -163,10 +158,6 @@ class ClusterRequestsTest {
     void aProposedForcedRemovalIsUncertainIfTheNodeReturns() {
         List<NodeId> silent = new ArrayList<>(List.of(new NodeId(3)));
         var requests = new MemberRequests(this::metadata, node -> !silent.contains(node), proposed::add, hand);
-        for (int node = 1; node <= 2; node++) {
-            Description upgraded = HandNode.newcomer(node).description().at(FeatureLevel.OUTAGES);
-            make(new Change.Started(new Newcomer(new ProcessId(new NodeId(node), 9), upgraded)));
-        }
         requests.ask(new Rearrangement.GiveUp("n3", Optional.empty()), outcomes::add);
         silent.clear();
         make(new Change.Joined(HandNode.newcomer(5)));
@@ -287,70 +278,6 @@ class ClusterRequestsTest {
     @Test
     void whatTheMetadataRefuseIsRefusedAtOnce() {
         define(new Definition.Altered(Preset.STRONG.table("nothing")));
-        assertThat(ends).singleElement().isInstanceOf(TableCatalog.Outcome.Refused.class);
-        assertThat(proposed).isEmpty();
-    }
-
-    private void upgradeAllNodes() {
-        for (Member member : List.copyOf(hand.metadata().members().byId().values())) {
-            var process = new ProcessId(member.id(), member.start() + 1);
-            change(new Change.Started(new Newcomer(process, member.description().at(FeatureLevel.LEADERLESS))));
-        }
-    }
-
-    @Test
-    void theFirstTableWithoutLeadersRaisesTheCluster() {
-        define(new Definition.Created(Preset.AVAILABLE.table("carts")));
-        assertThat(ends).as("a node runs an older program").hasSize(1);
-        assertThat(proposed).isEmpty();
-        upgradeAllNodes();
-        define(new Definition.Created(Preset.AVAILABLE.table("carts")));
-        assertThat(proposed).containsExactly(new Change.Raised(FeatureLevel.LEADERLESS));
-        change(proposed.getLast());
-        tables.tick();
-        assertThat(proposed.getLast()).isInstanceOf(Change.TableCreated.class);
-    }
-
-    @Test
-    void nothingIsProposedUntilTheSearchHasFoundNoKey() {
-        upgradeAllNodes();
-        List<Consumer<KeyProbe.Result>> searches = new ArrayList<>();
-        tables.probeWith((_, then) -> {
-            searches.add(then);
-            return () -> then.accept(KeyProbe.Result.UNKNOWN);
-        });
-        for (String name : List.of("a", "b", "c")) define(new Definition.Created(Preset.AVAILABLE.table(name)));
-        searches.get(0).accept(KeyProbe.Result.FOUND);
-        searches.get(1).accept(KeyProbe.Result.UNKNOWN);
-        hand.advance(Duration.ofSeconds(59));
-        tables.tick();
-        assertThat(proposed).isEmpty();
-        searches.get(2).accept(KeyProbe.Result.NONE);
-        hand.advance(Duration.ofSeconds(59)); // the search has taken nothing from the time limit
-        tables.tick();
-        hand.advance(Duration.ZERO);
-        assertThat(proposed).containsOnly(new Change.Raised(FeatureLevel.LEADERLESS));
-        assertThat(ends).hasSize(2).hasOnlyElementsOfType(TableCatalog.Outcome.Refused.class);
-    }
-
-    @Test
-    void aSearchWithoutEndIsGivenUpAndLeavesNoTrace() {
-        upgradeAllNodes();
-        tables.probeWith((_, then) -> () -> then.accept(KeyProbe.Result.UNKNOWN));
-        define(new Definition.Created(Preset.AVAILABLE.table("a")));
-        hand.advance(Duration.ofSeconds(61));
-        tables.tick();
-        tables.tick();
-        hand.advance(Duration.ZERO);
-        assertThat(proposed).isEmpty();
-        assertThat(ends).singleElement().isInstanceOf(TableCatalog.Outcome.Refused.class);
-    }
-
-    @Test
-    void aRefusedTableDoesNotRaiseTheCluster() {
-        upgradeAllNodes();
-        change(new Change.TableCreated(Preset.STRONG.table("a"), hand.metadata().index(), 99));
-        define(new Definition.Created(Preset.AVAILABLE.table("a")));
         assertThat(ends).singleElement().isInstanceOf(TableCatalog.Outcome.Refused.class);
         assertThat(proposed).isEmpty();
     }

@@ -98,7 +98,7 @@ class SurveysTest {
     @Test
     void eachPartOfTheDiscardsIsAskedForOnceAndASilentCopyIsNamed() {
         var owner = new Newcomer(
-                HandNode.process(2), HandNode.newcomer(2).description().at(FeatureLevel.NEWEST));
+                HandNode.process(2), HandNode.newcomer(2).description().at(FeatureLevel.CURRENT));
         Metadata leaderless = Founding.metadata(Founding.formed(
                 77,
                 new Partitioning(2),

@@ -75,7 +75,7 @@ class SystemStateTest {
 
     private static Change formed() {
         var founder = new Newcomer(
-                HandNode.process(1), HandNode.newcomer(1).description().at(FeatureLevel.NEWEST));
+                HandNode.process(1), HandNode.newcomer(1).description().at(FeatureLevel.CURRENT));
         return Founding.formed(7, new Partitioning(1), List.of(founder), Preset.STRONG.table("default"));
     }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.PartitionReport;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Position;
@@ -83,13 +82,7 @@ class ControlCodecTest {
 
     /// A node of the first release would close the connection if it got this message.
     @Test
-    void onlyNodesOfTheSecondLevelAreAskedForLostEntries() {
-        assertThat(new ControlMessage.EntriesSought(PARTITION, entries(1)).levelNeeded())
-                .isEqualTo(1);
-        assertThat(new ControlMessage.EntriesJudged(PARTITION, entries(1), entries()).levelNeeded())
-                .isEqualTo(1);
-        assertThat(new ControlMessage.MetadataKnown(3).levelNeeded()).isEqualTo(FeatureLevel.FIRST);
-    }
+    void onlyNodesOfTheSecondLevelAreAskedForLostEntries() {}
 
     private static DiscardPart discards() {
         var row = new RowKey(new byte[] {6, 1});

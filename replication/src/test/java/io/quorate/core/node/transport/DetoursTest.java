@@ -2,7 +2,6 @@ package io.quorate.core.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.membership.Incarnation;
 import io.quorate.core.membership.Membership;
@@ -34,12 +33,6 @@ class DetoursTest {
     /// A clock that stands still, and callbacks that do nothing.
     private static final class World implements NodeEnv, io.quorate.core.membership.MembershipEnv {
         private final List<Sent> sent = new ArrayList<>();
-        private int level = FeatureLevel.NEWEST;
-
-        @Override
-        public int level(NodeId node) {
-            return level;
-        }
 
         @Override
         public long monotonicNanos() {
@@ -119,13 +112,6 @@ class DetoursTest {
     void heartbeatsGoDirectlyTooSoThatTheyAreHeardWhenTheLinkIsWhole() {
         detours(Sight.RELAYED, Sight.HEARD).send(DEAF, FRAME, true);
         assertThat(world.sent).extracting(Sent::to).containsExactly(DEAF, HELPER);
-    }
-
-    @Test
-    void aNodeOfTheFirstReleaseIsNotAskedToPassAnythingOn() {
-        world.level = FeatureLevel.FIRST;
-        detours(Sight.RELAYED, Sight.HEARD).send(DEAF, FRAME, false);
-        assertThat(world.sent).containsExactly(new Sent(DEAF, FRAME));
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.quorate.sim.cluster.admin;
 
 import io.quorate.core.control.Founding;
 import io.quorate.core.control.Newcomer;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.quorum.QuorumConfig;
@@ -29,12 +28,12 @@ public final class AdminSimulation {
             Arrivals.REFUSED,
             Diagnostics.DISCARD_LISTED,
             Diagnostics.LOSS_LISTED,
-            FirstUses.REFUSED,
             LargeRequests.TOO_LONG,
             MemberChanges.GIVEN_UP,
             MemberChanges.REFUSED,
             Readiness.BEHIND,
-            RollingUpgrade.UPGRADED,
+            RollingUpgrade.OUTDATED,
+RollingUpgrade.UPGRADED,
             TableChanges.REFUSED,
             UserLimits.REFUSED);
 
@@ -63,8 +62,7 @@ public final class AdminSimulation {
 
     private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
         Chance chance = run.chance().split();
-        int oldest = chance.oneIn(3) ? FeatureLevel.NEWEST : chance.below(FeatureLevel.NEWEST);
-        List<Newcomer> founders = RollingUpgrade.founders(run, chance, Draws.nodeCount(chance), oldest);
+        List<Newcomer> founders = RollingUpgrade.founders(run, chance, Draws.nodeCount(chance));
         boolean isNarrow = chance.oneIn(3);
         var cluster = new NodeCluster(
                 run,
@@ -89,6 +87,6 @@ public final class AdminSimulation {
         if (chance.oneIn(2)) cluster.with(new LibraryWorkload(run));
         if (chance.oneIn(2)) cluster.with(new SlowRounds(run, QuorumConfig.DEFAULT));
         if (isNarrow) cluster.with(new LargeRequests(run));
-        return cluster.with(new FirstUses(run, console));
+        return cluster.with(new UpgradeEnd(run, console));
     }
 }

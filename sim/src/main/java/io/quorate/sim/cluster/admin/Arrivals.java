@@ -10,7 +10,6 @@ import io.quorate.core.control.LayoutPolicy;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.Standing;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.table.Division;
@@ -68,12 +67,10 @@ final class Arrivals implements ClusterWorkload {
         // Founders that contradict each other, or themselves.
         RESTORED_OVER_DATA,
         OTHER_BACKUP,
-        PARTITIONS_BESIDE_OLD_PROGRAM,
         EXPECTED_WITH_SAME_NAME,
         TWO_WITH_DATA,
         SAME_NAME,
-        OTHER_LIST,
-        USERS_BESIDE_OLD_PROGRAM
+        OTHER_LIST
     }
 
     private final ClusterRun<NodeProcess> run;
@@ -138,10 +135,8 @@ final class Arrivals implements ClusterWorkload {
                 case TWO_WITH_DATA,
                         SAME_NAME,
                         OTHER_LIST,
-                        USERS_BESIDE_OLD_PROGRAM,
                         RESTORED_OVER_DATA,
                         OTHER_BACKUP,
-                        PARTITIONS_BESIDE_OLD_PROGRAM,
                         EXPECTED_WITH_SAME_NAME -> isRefused && clusters.isEmpty();
                 case TWO_CLUSTERS -> isRefused;
                 case LATECOMER_WITH_DATA ->
@@ -197,9 +192,7 @@ final class Arrivals implements ClusterWorkload {
                     own = new Description(new NodeId(1).toString(), own.addresses(), own.zone(), own.weight());
                 }
                 if (id.value() > LISTED_COUNT && chance.oneIn(2)) own = withoutPort(own);
-                if (setup == Setup.PARTITIONS_BESIDE_OLD_PROGRAM && isOdd) own = own.at(FeatureLevel.MOVES - 1);
-                if (setup == Setup.USERS_BESIDE_OLD_PROGRAM && isOdd) own = own.at(FeatureLevel.USERS - 1);
-                else if (setup == Setup.USERS_BESIDE_OLD_PROGRAM || hasData) own = own.bringingUsers();
+                if (hasData) own = own.bringingUsers();
                 int listedCount = setup == Setup.OTHER_LIST && isOdd ? LISTED_COUNT + 1 : LISTED_COUNT;
                 List<String> list = IntStream.rangeClosed(1, listedCount)
                         .mapToObj(number -> Draws.newcomer(new NodeId(number), 1))
@@ -223,7 +216,6 @@ final class Arrivals implements ClusterWorkload {
                     case TOO_MANY_EXPECTED -> made.expect(() -> 2 * founderCount);
                     case RESTORED, RESTORED_OVER_DATA -> made.restoreFrom(SOURCE, _ -> backup);
                     case OTHER_BACKUP -> made.restoreFrom(isOdd ? SOURCE + "-older" : SOURCE, _ -> backup);
-                    case PARTITIONS_BESIDE_OLD_PROGRAM -> made.beginWith(LayoutPolicy.spreadOver(4));
                     default -> {}
                 }
                 return made;

@@ -22,9 +22,6 @@ import java.util.function.Consumer;
 public final class LibraryWorkload implements ClusterWorkload {
     public static final String CHANGED = "a library is changed";
 
-    /// The library that raises the feature level. Until then only the later of two concurrent changes stays.
-    private static final String FIRST = "first";
-
     private static final long THINK_NANOS_MAX = 2_000_000_000L;
 
     private final ClusterRun<NodeProcess> run;
@@ -49,10 +46,6 @@ public final class LibraryWorkload implements ClusterWorkload {
     }
 
     private void change(NodeClient client) {
-        if (!new ControlPlaneView<>(run.fleet()).newest().libraries().isUsed()) {
-            callers.ask(client, _ -> {}, "FUNCTION", "LOAD", "REPLACE", source(FIRST));
-            return;
-        }
         SetHistory.Edit edit = history.next(chance);
         String name = edit.member();
         Consumer<Reply> then = reply -> {
@@ -93,7 +86,6 @@ public final class LibraryWorkload implements ClusterWorkload {
         boolean _ = run.await(() -> !replies.isEmpty(), PATIENCE_NANOS);
         return Replies.elements(replies.getFirst().orElseThrow()).stream()
                 .map(library -> Replies.toString(Replies.elements(library).get(1)))
-                .filter(name -> !name.equals(FIRST))
                 .toList();
     }
 }

@@ -5,7 +5,6 @@ import io.quorate.core.control.ChangeCodec;
 import io.quorate.core.control.LibraryList;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Position;
 import io.quorate.core.log.Reign;
@@ -82,12 +81,6 @@ public final class StrayInput implements ClusterWorkload {
         Replicas replicas = process.node().replicas();
         ask(process, UNKNOWN, 1);
         replicas.touch(UNKNOWN.code());
-        // The program of that node may not know the answer, and is then not sent it.
-        var question = new ControlMessage.EntriesSought(OneTable.id(0), new TreeSet<>(List.of(new Position(1, 1))));
-        for (NodeId node : run.fleet().ids()) {
-            if (run.level(node) < question.levelNeeded()
-                    && !node.equals(process.self().node())) process.receive(node, ForeignFrames.frame(question));
-        }
         process.life().after(LOOK_NANOS, () -> {
             if (replicas.find(UNKNOWN.code()) != null) run.violate(process.self() + " has made a copy of " + UNKNOWN);
         });
@@ -103,13 +96,11 @@ public final class StrayInput implements ClusterWorkload {
     private void changeLibrariesWrongly(NodeProcess process) {
         Metadata now = process.node().metadata();
         var other = new ByteSink(16);
-        ChangeCodec.encode(new Change.Raised(FeatureLevel.FIRST), other);
+        ChangeCodec.encode(new Change.Raised(0), other);
         var piece = new Change.LibraryPiece(
                 now.libraries().version(), 1, 0, true, new LibraryList.Code(other.toByteArray()));
-        // An older program could not read the proposal.
-        boolean isRead = run.fleet().ids().stream().allMatch(node -> run.level(node) >= piece.levelNeeded());
-        if (isRead) process.life().after(0, () -> process.node().propose(piece));
-        if (now.level() < FeatureLevel.LIBRARIES) return;
+        process.life().after(0, () -> process.node().propose(piece));
+        if (now.index() == 0 || now.isOutdated()) return;
         console.<LibraryRequests.Outcome>ask(
                 process,
                 (asked, then) -> asked.node()

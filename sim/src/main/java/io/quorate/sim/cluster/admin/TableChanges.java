@@ -124,7 +124,6 @@ public final class TableChanges implements ClusterWorkload {
             var quorum = new Replication.Quorum(2, 2, chance.oneOf(List.of(Conflict.values())), false);
             return new Table(name, quorum, Durability.FSYNC, placement);
         }
-        // The usual time needs no feature level.
         OnceTime once = chance.oneIn(4) ? OnceTime.USUAL : new OnceTime(++lastTag);
         var log = new Replication.Log(Ack.MAJORITY, ReadLevel.LINEARIZABLE, LeaderProof.CONFIRMED, once);
         return new Table(name, log, Durability.FSYNC, chance.oneIn(4) ? placement.with(Division.ONE) : placement);

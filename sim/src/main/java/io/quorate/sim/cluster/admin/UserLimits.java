@@ -3,7 +3,6 @@ package io.quorate.sim.cluster.admin;
 import io.quorate.core.acl.Accounts;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.UserList;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.node.admin.UserRequests;
 import io.quorate.core.users.ClusterUsers;
 import io.quorate.sim.cluster.harness.ClusterRun;
@@ -81,7 +80,7 @@ public final class UserLimits implements ClusterWorkload {
     /// Takes a node away, or holds the metadata back from it, while changes still need all nodes.
     private void hinder(NodeProcess asked) {
         Metadata now = asked.node().metadata();
-        if (now.users().isKnownToAll() || now.members().level() < FeatureLevel.USERS) return;
+        if (now.users().isKnownToAll() ) return;
         List<SimNode<NodeProcess>> followers = new ArrayList<>(run.fleet().nodes());
         followers.removeIf(each -> each.id().equals(asked.self().node())
                 || asked.node().controller().equals(Optional.of(each.id())));

@@ -68,7 +68,7 @@ final class NewAddresses implements ClusterWorkload {
         Node node = run.fleet().process(from).map(NodeProcess::node).orElse(null);
         if (node == null) return false;
         var present = Addresses.of(
-                Draws.newcomer(to, 1, FeatureLevel.NEWEST, run.moveCount()).description());
+                Draws.newcomer(to, 1, FeatureLevel.CURRENT, run.moveCount()).description());
         return !node.hasFoundCluster()
                 || node.metadata()
                         .members()

@@ -7,7 +7,6 @@ import io.quorate.core.control.PartitionState;
 import io.quorate.core.control.Placement;
 import io.quorate.core.control.ReplicaSet;
 import io.quorate.core.control.Ring;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Position;
@@ -106,10 +105,8 @@ public final class Unfinished<P extends GovernedProcess> {
 
     private Stream<Optional<String>> ofPlacement(Metadata newest, Placement placement) {
         List<Member> members = newest.members().takingPart();
-        int wanted = Ring.settingOf(members, true).replicaCount(placement.of());
-        int copyCount = newest.level() < FeatureLevel.REGIONS
-                ? wanted
-                : Math.min(placement.of().n(), members.size());
+        int wanted = Ring.settingOf(members).replicaCount(placement.of());
+        int copyCount = Math.min(placement.of().n(), members.size());
         Stream.Builder<Optional<String>> found = Stream.builder();
         for (int number = 0; number < placement.partitions().size(); number++) {
             found.add(ofPartition(

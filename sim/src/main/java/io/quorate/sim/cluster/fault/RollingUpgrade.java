@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster.fault;
 
+import io.quorate.core.control.Change;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.identity.FeatureLevel;
@@ -16,10 +17,11 @@ import io.quorate.sim.run.Chance;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Nodes that publish an older feature level, and are upgraded one by one during the storm. Checked: no node is sent
-/// a message of the control plane, or belongs to a cluster, above the level of its program.
+/// Nodes that publish the level of the last release, and are upgraded one by one during the storm. Checked: no such
+/// node is sent a proposal that it cannot read, and the cluster is not raised above it.
 public final class RollingUpgrade implements ClusterWorkload {
-    public static final String UPGRADED = "a node is upgraded";
+    public static final String OUTDATED = "the cluster begins below the level of the last release";
+ public static final String UPGRADED = "a node is upgraded";
 
     /// Longer than a node takes to hand over.
     private static final long STOP_NANOS = 4_000_000_000L;
@@ -35,29 +37,43 @@ public final class RollingUpgrade implements ClusterWorkload {
         chance = run.chance().split();
     }
 
-    /// Installs the program of a level on about half of the nodes that are to found a cluster.
-    public static List<Newcomer> founders(ClusterRun<NodeProcess> run, Chance chance, int count, int oldest) {
+    /// The founders of a cluster. In two runs of three, about half of the nodes run the last release. In half of these
+    /// runs an older one has founded the cluster, which the first processes then have to raise.
+    public static List<Newcomer> founders(ClusterRun<NodeProcess> run, Chance chance, int count) {
+        boolean isMixed = !chance.oneIn(3);
+        int formed = isMixed && chance.oneIn(2) ? chance.below(FeatureLevel.PREVIOUS) : FeatureLevel.CURRENT;
+        if (formed < FeatureLevel.PREVIOUS) run.count(OUTDATED);
         List<Newcomer> founders = new ArrayList<>();
         for (int id = 1; id <= count; id++) {
             var node = new NodeId(id);
-            run.install(node, chance.oneIn(2) ? oldest : FeatureLevel.NEWEST);
+            boolean isOld = formed < FeatureLevel.PREVIOUS;
+            run.install(node, isOld ? formed : isMixed ? eitherRelease(chance) : FeatureLevel.CURRENT);
             founders.add(Draws.newcomer(node, 1, run.level(node)));
         }
         return founders;
+    }
+
+    private static int eitherRelease(Chance chance) {
+        return chance.oneIn(2) ? FeatureLevel.PREVIOUS : FeatureLevel.CURRENT;
     }
 
     @Override
     public void begin() {
         run.fleet().network().watch(this::sent);
         for (SimNode<NodeProcess> node : run.fleet().nodes()) {
-            if (run.level(node.id()) < FeatureLevel.NEWEST) run.after(chance.between(0, nanosMax), () -> stop(node));
+            if (run.level(node.id()) < FeatureLevel.PREVIOUS) { // such an upgrade stops all nodes
+                node.kill();
+                run.install(node.id(), eitherRelease(chance));
+                run.startLater(node);
+            }
+            if (run.level(node.id()) < FeatureLevel.CURRENT) run.after(chance.between(0, nanosMax), () -> stop(node));
         }
     }
 
     private void sent(WireMessage message) {
         int level = run.level(message.to());
-        ControlMessage content = level < FeatureLevel.NEWEST ? message.inControlPlane() : null;
-        if (content != null && content.levelNeeded() > level) {
+        ControlMessage content = level < FeatureLevel.CURRENT ? message.inControlPlane() : null;
+        if (content instanceof ControlMessage.Proposed its && its.change() instanceof Change.RaisedByMajority) {
             run.violate(message.to() + " knows level " + level + ", and is sent " + content);
         }
     }
@@ -71,17 +87,16 @@ public final class RollingUpgrade implements ClusterWorkload {
     }
 
     private void upgrade(SimNode<NodeProcess> node) {
-        if (run.level(node.id()) == FeatureLevel.NEWEST) return;
+        if (run.level(node.id()) == FeatureLevel.CURRENT) return;
         Metadata newest = new ControlPlaneView<>(run.fleet()).newest();
-        // A forced drop raises the level without a silent node.
-        boolean isForced =
-                newest.level() == FeatureLevel.OUTAGES && newest.tables().lastGone() > 0;
+        // An outdated cluster is raised without the silent nodes that its metadata show with an older release.
+boolean isForced = newest.members().level() < FeatureLevel.PREVIOUS;
         if (newest.level() > run.level(node.id()) && newest.members().isPresent(node.id()) && !isForced) {
             run.violate("the cluster is at level " + newest.level() + " before " + node.id() + " is upgraded");
         }
         run.count(UPGRADED);
         node.kill();
-        run.install(node.id(), FeatureLevel.NEWEST);
+        run.install(node.id(), FeatureLevel.CURRENT);
         run.startLater(node);
     }
 }

@@ -404,7 +404,7 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
 
     @Override
     public int level(NodeId node) {
-        return levels.getOrDefault(node, FeatureLevel.NEWEST);
+        return levels.getOrDefault(node, FeatureLevel.CURRENT);
     }
 
     @Override

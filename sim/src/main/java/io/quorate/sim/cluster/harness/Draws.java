@@ -96,7 +96,7 @@ public final class Draws {
 
     /// The description with which a node joins a cluster.
     public static Newcomer newcomer(NodeId id, long start) {
-        return newcomer(id, start, FeatureLevel.NEWEST);
+        return newcomer(id, start, FeatureLevel.CURRENT);
     }
 
     /// As above, for a program of any feature level.

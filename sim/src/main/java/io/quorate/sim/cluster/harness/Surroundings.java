@@ -68,7 +68,7 @@ public interface Surroundings {
 
     /// The feature level of the program that is installed on a node.
     default int level(NodeId node) {
-        return FeatureLevel.NEWEST;
+        return FeatureLevel.CURRENT;
     }
 
     /// Counts a rare event.

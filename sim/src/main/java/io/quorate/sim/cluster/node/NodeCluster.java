@@ -93,8 +93,8 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
         partitioning = new Partitioning(founding.partitionCount());
         view = new ControlPlaneView<>(run.fleet());
         KeptCopies.watch(run);
-        // A program without shards may be among the founders.
-        if (founding.founders().stream().anyMatch(its -> its.description().level() < FeatureLevel.SHARDS))
+        // A program without shards may have founded the cluster.
+        if (founding.founders().stream().anyMatch(its -> its.description().level() < FeatureLevel.PREVIOUS))
             run.useShards(1, 1);
         run.drawShards(rules);
         var formed = new Change.Formed(

@@ -10,7 +10,6 @@ import io.quorate.core.control.Placement;
 import io.quorate.core.control.Rearrangement;
 import io.quorate.core.control.Ring;
 import io.quorate.core.control.TableEntry;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.Lineage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.admin.MemberRequests;
@@ -89,8 +88,7 @@ final class OutageWorkload implements ClusterWorkload {
     static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
         var outage = new OutageWorkload(run);
         Chance chance = run.chance();
-        int oldest = chance.oneIn(2) ? FeatureLevel.NEWEST : FeatureLevel.OUTAGES - 1;
-        List<Newcomer> founders = RollingUpgrade.founders(run, chance, chance.oneOf(List.of(3, 5, 5)), oldest);
+        List<Newcomer> founders = RollingUpgrade.founders(run, chance, chance.oneOf(List.of(3, 5, 5)));
         var cluster = new NodeCluster(
                 run,
                 rules,

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Rearrangement;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Message;
 import io.quorate.core.log.Replica;
@@ -147,16 +146,6 @@ class CatchUpStoryTest {
                 > busy.replica(busy.leader()).log().base().offset());
         assertThat(busy.beginCount).isOne();
         busy.rest();
-    }
-
-    @Test
-    @Tag("slow")
-    void aNodeOfAnOlderReleaseGetsASnapshotOfOneMoment() {
-        var busy = new Busy(Rules.ALL, "partition=one");
-        busy.story.run.install(busy.follower.id(), FeatureLevel.ROLLING_SNAPSHOTS - 1);
-        busy.returnUnder(10 * Story.SECOND, CatchUpStoryTest::overwrite);
-        busy.catchUp();
-        assertThat(busy.beginCount).isZero();
     }
 
     @ParameterizedTest
