@@ -27,7 +27,6 @@
     <module>storage</module>
     <module>verify</module>
     <module>sim</module>
-    <module>mutants</module>
     <module>server</module>
     <module>spark</module>
     <module>bench</module>
@@ -89,6 +88,8 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
+    <pitest.version>1.30.2</pitest.version>
+    <pitest-junit.version>1.2.3</pitest-junit.version>
     <!-- 1.7.0, 1.9.0 and 1.10.0 need a pom or a jar that could not be resolved. -->
     <prometheus.version>1.8.0</prometheus.version>
     <rocksdb.version>11.8.1</rocksdb.version>

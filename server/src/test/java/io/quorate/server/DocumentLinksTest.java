@@ -42,7 +42,6 @@ class DocumentLinksTest {
             "storage",
             "verify",
             "sim",
-            "mutants",
             "server",
             "bench",
             "doctor",
