@@ -63,6 +63,7 @@
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <!-- 2.51 and 2.52 depend on org.safere:safere, which could not be resolved. -->
     <commons-math.version>3.6.1</commons-math.version>
     <errorprone.version>2.50.0</errorprone.version>

@@ -57,6 +57,12 @@
       <groupId>com.typesafe</groupId>
       <artifactId>config</artifactId>
     </dependency>
+    <!-- Writes certificates, and converts old forms of keys. TLS and signatures are the JDK's. -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <version>${bouncycastle.version}</version>
+    </dependency>
     <!-- Compresses the links between regions, and backups. -->
     <dependency>
       <groupId>com.github.luben</groupId>

@@ -1,23 +1,37 @@
 package io.quorate.server.authority;
 
-import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
-import java.security.Signature;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Date;
 import java.util.List;
+import org.bouncycastle.asn1.DERUTF8String;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x500.X500NameBuilder;
+import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /// A certificate authority: its own certificate and key, and the certificates that it signs.
 ///
@@ -31,22 +45,7 @@ public final class Authority {
     /// A certificate's life begins this long before it is made, for machines whose clocks are behind.
     public static final Duration BACKDATED = Duration.ofHours(1);
 
-    private static final String COMMON_NAME = "2.5.4.3";
-    private static final String SUBJECT_KEY = "2.5.29.14";
-    private static final String KEY_USAGE = "2.5.29.15";
-    private static final String ALTERNATIVE_NAMES = "2.5.29.17";
-    private static final String BASIC_CONSTRAINTS = "2.5.29.19";
-    private static final String AUTHORITY_KEY = "2.5.29.35";
-    private static final String PURPOSES = "2.5.29.37";
-    private static final String SERVER = "1.3.6.1.5.5.7.3.1";
-    private static final String CLIENT = "1.3.6.1.5.5.7.3.2";
-    private static final String ECDSA_WITH_SHA256 = "1.2.840.10045.4.3.2";
-    private static final String RSA_WITH_SHA256 = "1.2.840.113549.1.1.11";
-
-    private static final int SIGNS_HANDSHAKES = 0x80;
-    private static final int SIGNS_CERTIFICATES_AND_LISTS = 0x06;
     private static final int SERIAL_BITS = 127;
-    private static final int KEY_IDENTIFIER_BYTES = 20;
 
     private final Issued own;
 
@@ -63,12 +62,14 @@ public final class Authority {
     /// A new authority with the given life.
     public static Authority create(String name, Instant from, Instant until) {
         KeyPair pair = newKeys();
-        List<byte[]> extensions = List.of(
-                critical(BASIC_CONSTRAINTS, Der.sequence(Der.yes(), Der.integer(BigInteger.ZERO))),
-                critical(KEY_USAGE, Der.flags(SIGNS_CERTIFICATES_AND_LISTS)),
-                extension(SUBJECT_KEY, Der.octets(identifier(pair.getPublic()))));
-        var draft = new Draft(name(name), pair.getPublic(), from, until, extensions);
-        return new Authority(new Issued(draft.sign(name(name), pair.getPrivate()), pair.getPrivate()));
+        try {
+            var draft = draft(name(name), name(name), pair.getPublic(), from, until)
+                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+                    .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+            return new Authority(new Issued(sign(draft, pair.getPrivate()), pair.getPrivate()));
+        } catch (IOException | GeneralSecurityException | OperatorCreationException impossible) {
+            throw new IllegalStateException("every JDK signs with the curve P-256", impossible);
+        }
     }
 
     /// An existing authority.
@@ -103,73 +104,52 @@ public final class Authority {
 
     /// A certificate for an existing key.
     public X509Certificate certify(Subject subject, PublicKey key, Instant from, Instant until) {
-        byte[] purposes = switch (subject.purpose()) {
-            case NODE -> Der.sequence(Der.identifier(SERVER), Der.identifier(CLIENT));
-            case CLIENT -> Der.sequence(Der.identifier(CLIENT));
+        KeyPurposeId[] purposes = switch (subject.purpose()) {
+            case NODE -> new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
+            case CLIENT -> new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth};
         };
-        List<byte[]> extensions = new ArrayList<>(List.of(
-                critical(BASIC_CONSTRAINTS, Der.sequence()),
-                critical(KEY_USAGE, Der.flags(SIGNS_HANDSHAKES)),
-                extension(PURPOSES, purposes),
-                extension(SUBJECT_KEY, Der.octets(identifier(key)))));
-        byte[] ownIdentifier = own.certificate().getExtensionValue(SUBJECT_KEY);
-        if (ownIdentifier != null) {
-            byte[] bare = Der.content(Der.content(ownIdentifier));
-            extensions.add(extension(AUTHORITY_KEY, Der.sequence(Der.implicit(0, bare))));
-        }
-        if (!subject.hosts().isEmpty()) extensions.add(extension(ALTERNATIVE_NAMES, subject.encodeHosts()));
-        return new Draft(name(subject.name()), key, from, until, extensions)
-                .sign(own.certificate().getSubjectX500Principal().getEncoded(), own.key());
-    }
-
-    /// A certificate before it is signed.
-    private record Draft(byte[] subject, PublicKey key, Instant from, Instant until, List<byte[]> extensions) {
-        X509Certificate sign(byte[] issuer, PrivateKey issuerKey) {
-            boolean isRsa = issuerKey.getAlgorithm().equals("RSA");
-            byte[] algorithm = isRsa
-                    ? Der.sequence(Der.identifier(RSA_WITH_SHA256), Der.nothing())
-                    : Der.sequence(Der.identifier(ECDSA_WITH_SHA256));
-            byte[] signed = Der.sequence(
-                    Der.explicit(0, Der.integer(BigInteger.TWO)), // version 3
-                    Der.integer(new BigInteger(SERIAL_BITS, new SecureRandom()).add(BigInteger.ONE)),
-                    algorithm,
-                    issuer,
-                    Der.sequence(Der.time(from), Der.time(until)),
-                    subject,
-                    key.getEncoded(),
-                    Der.explicit(3, Der.sequence(extensions.toArray(byte[][]::new))));
-            try {
-                var signature = Signature.getInstance(isRsa ? "SHA256withRSA" : "SHA256withECDSA");
-                signature.initSign(issuerKey);
-                signature.update(signed);
-                byte[] whole = Der.sequence(signed, algorithm, Der.bits(signature.sign()));
-                return (X509Certificate)
-                        CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(whole));
-            } catch (GeneralSecurityException failure) {
-                throw new IllegalArgumentException(
-                        "the certificate cannot be signed: " + failure.getMessage(), failure);
-            }
-        }
-    }
-
-    private static byte[] name(String common) {
-        return Der.sequence(Der.setOf(Der.sequence(Der.identifier(COMMON_NAME), Der.text(common))));
-    }
-
-    private static byte[] extension(String identifier, byte[] value) {
-        return Der.sequence(Der.identifier(identifier), Der.octets(value));
-    }
-
-    private static byte[] critical(String identifier, byte[] value) {
-        return Der.sequence(Der.identifier(identifier), Der.yes(), Der.octets(value));
-    }
-
-    private static byte[] identifier(PublicKey key) {
         try {
-            return Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()), KEY_IDENTIFIER_BYTES);
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
+            var issuer = new JcaX509CertificateHolder(own.certificate());
+            var draft = draft(issuer.getSubject(), name(subject.name()), key, from, until)
+                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
+                    .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
+                    .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
+            var issuerKey = SubjectKeyIdentifier.fromExtensions(issuer.getExtensions());
+            if (issuerKey != null) {
+                var identifier = new AuthorityKeyIdentifier(issuerKey.getKeyIdentifier());
+                draft.addExtension(Extension.authorityKeyIdentifier, false, identifier);
+            }
+            if (!subject.hosts().isEmpty()) {
+                draft.addExtension(Extension.subjectAlternativeName, false, subject.alternativeNames());
+            }
+            return sign(draft, own.key());
+        } catch (IOException | GeneralSecurityException | OperatorCreationException failure) {
+            throw new IllegalArgumentException("the certificate cannot be signed: " + failure.getMessage(), failure);
         }
+    }
+
+    /// A certificate with a random serial number and the identifier of its key, before it is signed.
+    private static X509v3CertificateBuilder draft(
+            X500Name issuer, X500Name subject, PublicKey key, Instant from, Instant until)
+            throws IOException, GeneralSecurityException {
+        BigInteger serial = new BigInteger(SERIAL_BITS, new SecureRandom()).add(BigInteger.ONE);
+        var identifier = new JcaX509ExtensionUtils().createSubjectKeyIdentifier(key);
+        return new JcaX509v3CertificateBuilder(issuer, serial, Date.from(from), Date.from(until), subject, key)
+                .addExtension(Extension.subjectKeyIdentifier, false, identifier);
+    }
+
+    private static X509Certificate sign(X509v3CertificateBuilder draft, PrivateKey key)
+            throws GeneralSecurityException, OperatorCreationException {
+        String algorithm = key.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA";
+        var signed = draft.build(new JcaContentSignerBuilder(algorithm).build(key));
+        return new JcaX509CertificateConverter().getCertificate(signed);
+    }
+
+    /// The name is given as ASN.1, because Bouncy Castle reads a text that begins with `#` as hexadecimal.
+    private static X500Name name(String common) {
+        return new X500NameBuilder()
+                .addRDN(BCStyle.CN, new DERUTF8String(common))
+                .build();
     }
 
     private static KeyPair newKeys() {

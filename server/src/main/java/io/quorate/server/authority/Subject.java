@@ -1,9 +1,11 @@
 package io.quorate.server.authority;
 
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.bouncycastle.asn1.DEROctetString;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
 
 /// The holder of a certificate.
 ///
@@ -25,9 +27,6 @@ public record Subject(String name, Purpose purpose, List<String> hosts) {
             Pattern.compile("(\\*\\.)?([\\p{Alnum}-]{1,63}\\.)*(?=.*\\p{Alpha})[\\p{Alnum}-]{1,63}");
     /// The JDK also reads `7` and `10.1` as addresses.
     private static final Pattern ADDRESS = Pattern.compile("(\\d{1,3}\\.){3}\\d{1,3}|.*:.*");
-
-    private static final int DNS_NAME = 2;
-    private static final int IP_ADDRESS = 7;
 
     /// @throws IllegalArgumentException if the name or a host is invalid
     public Subject {
@@ -62,13 +61,14 @@ public record Subject(String name, Purpose purpose, List<String> hosts) {
     }
 
     /// The hosts as the value of the extension for alternative names.
-    byte[] encodeHosts() {
-        return Der.sequence(hosts.stream().map(Subject::encode).toArray(byte[][]::new));
+    GeneralNames alternativeNames() {
+        return new GeneralNames(hosts.stream().map(Subject::alternativeName).toArray(GeneralName[]::new));
     }
 
-    private static byte[] encode(String host) {
-        return ADDRESS.matcher(host).matches()
-                ? Der.implicit(IP_ADDRESS, InetAddress.ofLiteral(host).getAddress())
-                : Der.implicit(DNS_NAME, host.getBytes(StandardCharsets.US_ASCII));
+    private static GeneralName alternativeName(String host) {
+        if (!ADDRESS.matcher(host).matches()) return new GeneralName(GeneralName.dNSName, host);
+        return new GeneralName(
+                GeneralName.iPAddress,
+                new DEROctetString(InetAddress.ofLiteral(host).getAddress()));
     }
 }

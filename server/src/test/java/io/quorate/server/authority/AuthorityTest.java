@@ -3,6 +3,7 @@ package io.quorate.server.authority;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.server.tls.PemFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+import javax.naming.ldap.Rdn;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +80,27 @@ class AuthorityTest {
         assertThat(node.getNotBefore()).isEqualTo(from);
         assertThat(node.getNotAfter()).isEqualTo(until);
         assertThat(node.getSubjectAlternativeNames()).hasSize(100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"#0c0161", "\\a", "a,O=b"})
+    void aNameIsTakenLiterally(String name) throws InvalidNameException {
+        X509Certificate client = authority.issue(Subject.client(name)).certificate();
+        assertThat(new LdapName(client.getSubjectX500Principal().getName()).getRdns())
+                .map(Rdn::getValue)
+                .containsExactly(name);
+    }
+
+    @Test
+    void anAuthorityThatOpenSslMadeSignsWithRsa() throws GeneralSecurityException {
+        Path files = Path.of("src/test/resources/io/quorate/server/tls");
+        PemFiles.Keyed own = PemFiles.keyed(files.resolve("rsa.crt"), files.resolve("rsa-pkcs1.key"));
+        X509Certificate client = Authority.of(new Issued(own.certificate(), own.key()))
+                .issue(Subject.client("app"))
+                .certificate();
+        client.verify(own.certificate().getPublicKey());
+        assertThat(client.getIssuerX500Principal().getEncoded())
+                .isEqualTo(own.certificate().getSubjectX500Principal().getEncoded());
     }
 
     @ParameterizedTest

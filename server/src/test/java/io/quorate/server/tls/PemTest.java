@@ -10,6 +10,8 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPrivateKey;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +55,41 @@ class PemTest {
         String kind = form.substring(0, form.indexOf('-'));
         assertThat(names(Identity.of(pem(kind + ".crt"), pem(form + ".key"), PASSWORD)))
                 .containsExactly("'CN=" + kind + "'");
+    }
+
+    @Test
+    void aPasswordOfTheOldFormIsUtf8() {
+        assertThat(names(Identity.of(pem("ec.crt"), pem("ec-sec1-umlaut.key"), "sésam€")))
+                .containsExactly("'CN=ec'");
+    }
+
+    @Test
+    void aKeyWithoutItsCurveTakesThatOfTheFile() throws IOException {
+        var key = (ECPrivateKey) PrivateKeys.read(pem("ec-pkcs8.key"), "");
+        byte[] bare = new org.bouncycastle.asn1.sec.ECPrivateKey(256, key.getS()).getEncoded();
+        var block = new Pem.Block("EC PRIVATE KEY", "", bare);
+        Pem.Block curve = pem("ec-parameters.key").blocks().getFirst();
+
+        assertThat(names(Identity.of(pem("ec.crt"), new Pem("key", List.of(curve, block)), "")))
+                .containsExactly("'CN=ec'");
+        assertThatThrownBy(() -> PrivateKeys.read(new Pem("key", List.of(block)), ""))
+                .hasMessageContaining("EC with a named curve");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CAMELLIA-256-CBC,", "AES-256-CBC", "AES-256-CBC,00", "AES-256-CBC,xx"})
+    void anUnusableCipherIsNotBlamedOnThePassword(String cipher) throws IOException {
+        byte[] key = text("rsa-pkcs1-aes.key").replace("AES-256-CBC,", cipher).getBytes(UTF_8);
+        assertThatThrownBy(() -> PrivateKeys.read(Pem.of("key", key), PASSWORD))
+                .hasMessageContaining("the key's encryption is damaged or not supported");
+    }
+
+    @Test
+    void aKeyOfEndlesslyNestedSequencesIsDamaged() {
+        byte[] nested = HexFormat.of().parseHex("3080".repeat(500_000));
+        assertThatThrownBy(() ->
+                        PrivateKeys.read(new Pem("key", List.of(new Pem.Block("EC PRIVATE KEY", "", nested))), ""))
+                .hasMessageContaining("the key is damaged");
     }
 
     @ParameterizedTest
