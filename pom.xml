@@ -77,6 +77,7 @@
     <!-- That of Spark, so that a test can run both in one JVM. -->
     <datasketches.version>6.2.0</datasketches.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <jackson.version>2.22.4</jackson.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jedis.version>8.0.2</jedis.version>
     <jmh.version>1.37</jmh.version>

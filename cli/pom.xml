@@ -17,7 +17,7 @@
     <!-- ClassArchive writes the archive. A process with another class path ignores it. -->
     <quorate.test.flags>${quorate.brief.flags} -XX:+UseSerialGC "-XX:AOTCache=${project.build.directory}/class-archive/node.aot" -Xlog:cds*=off -Xlog:aot*=off</quorate.test.flags>
     <!-- The libraries that no node needs. -->
-    <quorate.tools>quorate-bench,quorate-doctor,quorate-sim,quorate-verify,jmh-core,jopt-simple,commons-math3,HdrHistogram,jackson-annotations,jackson-core,jackson-databind,snappy-java,lz4-java,compress-lzf</quorate.tools>
+    <quorate.tools>quorate-bench,quorate-doctor,quorate-sim,quorate-verify,jmh-core,jopt-simple,commons-math3,HdrHistogram,snappy-java,lz4-java,compress-lzf</quorate.tools>
   </properties>
 
   <dependencies>

@@ -17,7 +17,7 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <version>2.22.4</version>
+      <version>${jackson.version}</version>
     </dependency>
     <!-- The libraries with which Spark compresses its logs. Three of them have a stream format of their own. -->
     <dependency>

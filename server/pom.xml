@@ -57,6 +57,12 @@
       <groupId>com.typesafe</groupId>
       <artifactId>config</artifactId>
     </dependency>
+    <!-- Not jackson-databind: in a user's project it could replace that of Spark, which accepts no other version. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+      <version>${jackson.version}</version>
+    </dependency>
     <!-- Writes certificates, and converts old forms of keys. TLS and signatures are the JDK's. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>

@@ -56,6 +56,13 @@
       <groupId>io.quorate</groupId>
       <artifactId>quorate-server</artifactId>
       <scope>test</scope>
+      <!-- Spark keeps its own Jackson. -->
+      <exclusions>
+        <exclusion>
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>jackson-core</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>

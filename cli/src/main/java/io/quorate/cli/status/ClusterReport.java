@@ -1,8 +1,8 @@
 package io.quorate.cli.status;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +32,7 @@ public record ClusterReport(
         List<Member> members,
         List<Partition> partitions,
         int leaderlessOutOfPlace) {
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     /// A member of the cluster.
     ///
@@ -99,80 +100,84 @@ public record ClusterReport(
     public static ClusterReport ask(Source node) throws IOException {
         String said = node.report();
         try {
-            return read(ConfigFactory.parseString(said));
-        } catch (ConfigException strange) {
-            throw new IOException(
-                    node + " sent a reply that this version does not understand: " + strange.getMessage());
+            return read(JSON.readTree(said));
+        } catch (JsonProcessingException | IllegalArgumentException strange) {
+            String why =
+                    String.valueOf(strange.getMessage()).lines().findFirst().orElse("");
+            throw new IOException(node + " sent a reply that this version does not understand: " + why);
         }
     }
 
-    private static ClusterReport read(Config said) {
+    private static ClusterReport read(JsonNode said) {
         return new ClusterReport(
-                said.getString("cluster"),
-                said.getString("asked"),
-                said.getLong("index"),
+                said.required("cluster").asText(),
+                said.required("asked").asText(),
+                said.required("index").asLong(),
                 text(said, "level"),
                 text(said, "controller"),
-                said.getBoolean("hears-majority"),
+                said.required("hears-majority").asBoolean(),
                 Stream.of("clock-alarms", "member-alarms", "alarms")
-                        .filter(said::hasPath)
-                        .flatMap(path -> said.getStringList(path).stream())
+                        .flatMap(name -> texts(said.path(name)).stream())
                         .distinct()
                         .toList(),
-                said.getConfigList("members").stream()
+                said.required("members")
+                        .valueStream()
                         .map(ClusterReport::member)
                         .toList(),
-                said.getConfigList("partitions").stream()
+                said.required("partitions")
+                        .valueStream()
                         .map(ClusterReport::partition)
                         .toList(),
-                said.hasPath("leaderless-out-of-place") ? said.getInt("leaderless-out-of-place") : 0);
+                said.path("leaderless-out-of-place").asInt());
     }
 
-    private static Member member(Config said) {
+    private static Member member(JsonNode said) {
+        String name = said.required("name").asText();
+        String region = said.path("region").asText();
         return new Member(
-                text(said, "id").orElse(said.getString("name")),
-                said.getString("name"),
-                text(said, "region")
-                                .filter(region -> !region.isEmpty())
-                                .map(region -> region + "/")
-                                .orElse("")
-                        + said.getString("zone"),
-                said.getString("state"),
-                said.hasPath("weight") ? said.getInt("weight") : 1,
-                text(said, "condition").orElse("fit"),
+                said.path("id").asText(name),
+                name,
+                (region.isEmpty() ? "" : region + "/") + said.required("zone").asText(),
+                said.required("state").asText(),
+                said.path("weight").asInt(1),
+                said.path("condition").asText("fit"),
                 text(said, "plain")
                         .filter(address -> !address.isEmpty())
                         .or(() -> text(said, "tls").map(address -> address + " (TLS)"))
                         .orElse("?"),
                 text(said, "commit"),
                 text(said, "level"),
-                text(said, "sight").orElse("unknown"),
-                Duration.ofMillis(said.hasPath("seen-so-for-millis") ? said.getLong("seen-so-for-millis") : 0),
-                said.hasPath("phi") ? said.getDouble("phi") : 0,
-                said.hasPath("heard-by") ? said.getStringList("heard-by") : List.of());
+                said.path("sight").asText("unknown"),
+                Duration.ofMillis(said.path("seen-so-for-millis").asLong()),
+                said.path("phi").asDouble(),
+                texts(said.path("heard-by")));
     }
 
-    private static Partition partition(Config said) {
+    private static Partition partition(JsonNode said) {
         SortedMap<String, Long> lag = new TreeMap<>();
-        if (said.hasPath("lag")) {
-            for (Config each : said.getConfigList("lag")) lag.put(each.getString("node"), each.getLong("entries"));
+        for (JsonNode each : said.path("lag")) {
+            lag.put(each.required("node").asText(), each.required("entries").asLong());
         }
         return new Partition(
-                said.getString("partition"),
-                said.getInt("first-slot"),
-                said.getInt("slot-count"),
-                said.getLong("epoch"),
+                said.required("partition").asText(),
+                said.required("first-slot").asInt(),
+                said.required("slot-count").asInt(),
+                said.required("epoch").asLong(),
                 text(said, "leader"),
-                said.getStringList("replicas"),
+                texts(said.required("replicas")),
                 text(said, "learner"),
-                said.hasPath("followers") ? said.getStringList("followers") : List.of(),
-                !said.hasPath("in-place") || said.getBoolean("in-place"),
-                said.hasPath("serving") && said.getBoolean("serving"),
+                texts(said.path("followers")),
+                said.path("in-place").asBoolean(true),
+                said.path("serving").asBoolean(),
                 lag);
     }
 
-    private static Optional<String> text(Config said, String path) {
-        return said.hasPath(path) ? Optional.of(said.getString(path)) : Optional.empty();
+    private static Optional<String> text(JsonNode said, String name) {
+        return Optional.ofNullable(said.path(name).asText(null));
+    }
+
+    private static List<String> texts(JsonNode array) {
+        return array.valueStream().map(JsonNode::asText).toList();
     }
 
     /// Number of partitions whose assigned leader is this node.

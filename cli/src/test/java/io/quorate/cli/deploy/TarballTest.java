@@ -78,7 +78,7 @@ class TarballTest {
         assertThat(release.quorate("scenario", "lost-reply").output()).contains("Passed: ");
         assertThat(release.home().resolve("lib"))
                 .isDirectoryNotContaining(
-                        "glob:**/{quorate-tools,quorate-sim,quorate-bench,quorate-verify,quorate-doctor,jmh,jackson}-*");
+                        "glob:**/{quorate-tools,quorate-sim,quorate-bench,quorate-verify,quorate-doctor,jmh}-*");
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.quorate.server.cluster;
 
-import com.typesafe.config.ConfigRenderOptions;
-import com.typesafe.config.ConfigValueFactory;
 import io.quorate.core.control.Addresses;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
@@ -15,12 +13,13 @@ import io.quorate.core.membership.Verdict;
 import io.quorate.core.node.Node;
 import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.partition.KeySpan;
+import io.quorate.server.json.JsonText;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /// A node's view of its cluster in JSON, for `/cluster`.
@@ -58,11 +57,11 @@ public final class ClusterView {
         all.put("clock-alarms", node.clockAlarm());
         all.put("member-alarms", node.memberAlarms());
         all.put("alarms", node.allAlarms());
-        return ConfigValueFactory.fromMap(all).render(ConfigRenderOptions.concise());
+        return JsonText.of(all);
     }
 
     private Map<String, Object> all() {
-        Map<String, Object> all = new LinkedHashMap<>();
+        Map<String, Object> all = new TreeMap<>();
         all.put("cluster", Long.toHexString(metadata.clusterId()));
         all.put("asked", name(self));
         all.put("index", metadata.index());
@@ -90,7 +89,7 @@ public final class ClusterView {
     }
 
     private Map<String, Object> member(Member member) {
-        Map<String, Object> its = new LinkedHashMap<>();
+        Map<String, Object> its = new TreeMap<>();
         its.put("name", member.description().name());
         its.put("id", member.id().toString());
         its.put("start", member.start());
@@ -117,7 +116,7 @@ public final class ClusterView {
     }
 
     private Map<String, Object> seen(Verdict verdict) {
-        Map<String, Object> its = new LinkedHashMap<>();
+        Map<String, Object> its = new TreeMap<>();
         its.put("sight", verdict.sight().name().toLowerCase(Locale.ROOT));
         its.put("seen-so-for-millis", TimeUnit.NANOSECONDS.toMillis(nowNanos - verdict.sinceNanos()));
         its.put("phi", Math.round(10 * verdict.phi()) / 10.0);
@@ -126,7 +125,7 @@ public final class ClusterView {
     }
 
     private Map<String, Object> partition(PartitionId id, PartitionState state) {
-        Map<String, Object> its = new LinkedHashMap<>();
+        Map<String, Object> its = new TreeMap<>();
         its.put("partition", id.toString());
         Optional<KeySpan> span = metadata.placements()
                 .spanOf(id)
@@ -176,7 +175,7 @@ public final class ClusterView {
         followers.addAll(state.nonVoters());
         List<Map<String, Object>> lag = new ArrayList<>();
         for (NodeId follower : followers) {
-            lag.add(Map.of("node", name(follower), "entries", reign.lagEntries(follower)));
+            lag.add(new TreeMap<>(Map.of("node", name(follower), "entries", reign.lagEntries(follower))));
         }
         return lag;
     }

@@ -5,7 +5,7 @@
 /// at each later start, [io.quorate.server.cluster.ClusterNode] runs a
 /// [io.quorate.core.runtime.NodeRuntime] on one thread, over the
 /// connections of [io.quorate.server.peer.PeerBridge].
-/// May use `command`, `config`, `core`, `log`, `net`, `peer` and `storage`.
+/// May use `command`, `config`, `core`, `json`, `log`, `net`, `peer` and `storage`.
 @NullMarked
 package io.quorate.server.cluster;
 

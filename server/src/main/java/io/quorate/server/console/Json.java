@@ -1,15 +1,14 @@
 package io.quorate.server.console;
 
-import com.typesafe.config.ConfigRenderOptions;
-import com.typesafe.config.ConfigValueFactory;
 import io.quorate.core.command.Reply;
 import io.quorate.server.guard.Legible;
+import io.quorate.server.json.JsonText;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// An object of JSON under construction. Its values are texts, numbers, flags, lists, further objects, and null.
@@ -20,7 +19,7 @@ public final class Json {
     /// Most entries of a list that a command returns.
     private static final int ENTRIES_MAX = 100;
 
-    private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    private final Map<String, @Nullable Object> fields = new TreeMap<>();
 
     public Json() {}
 
@@ -46,7 +45,7 @@ public final class Json {
     /// Any thread may call, once nothing is added any more.
     @Override
     public String toString() {
-        return ConfigValueFactory.fromMap(fields).render(ConfigRenderOptions.concise());
+        return JsonText.of(fields);
     }
 
     /// The bytes of a client as text.

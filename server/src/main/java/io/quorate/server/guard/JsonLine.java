@@ -1,12 +1,15 @@
 package io.quorate.server.guard;
 
+import io.quorate.server.json.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
-import java.util.HexFormat;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A line of the audit log: one JSON object in ASCII, of bounded length, whatever bytes a client has sent.
@@ -19,67 +22,46 @@ final class JsonLine {
     private static final DateTimeFormatter TIME =
             new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
-    private final StringBuilder line = new StringBuilder();
+    private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
 
     JsonLine(Instant time, String event) {
-        line.append("{\"time\":\"").append(TIME.format(time)).append('"');
-        name("event");
-        quote(event);
+        fields.put("time", TIME.format(time));
+        fields.put("event", event);
     }
 
     JsonLine text(String name, @Nullable String value) {
-        name(name);
-        if (value == null) line.append("null");
-        else quote(value.length() > TEXT_MAX ? value.substring(0, TEXT_MAX) + "..." : value);
+        fields.put(name, value == null ? null : shortened(value));
         return this;
     }
 
     JsonLine number(String name, long value) {
-        name(name);
-        line.append(value);
+        fields.put(name, value);
         return this;
     }
 
     JsonLine texts(String name, List<byte[]> values) {
-        name(name);
-        line.append('[');
-        for (int i = 0; i < values.size(); i++) {
-            if (i > 0) line.append(',');
-            if (line.length() > LINE_MAX) {
-                quote("... (" + (values.size() - i) + " more arguments)");
+        List<String> shown = new ArrayList<>();
+        int length = JsonText.inAscii(fields).length();
+        for (byte[] value : values) {
+            if (length > LINE_MAX) {
+                shown.add("... (" + (values.size() - shown.size()) + " more arguments)");
                 break;
             }
-            quote(Legible.of(values.get(i), 0, values.get(i).length, TEXT_MAX));
+            shown.add(Legible.of(value, 0, value.length, TEXT_MAX));
+            length += JsonText.inAscii(shown.getLast()).length() + 1;
         }
-        line.append(']');
+        fields.put(name, shown);
         return this;
     }
 
     /// The line with its line feed.
     byte[] bytes() {
-        return (line + "}\n").getBytes(StandardCharsets.US_ASCII);
+        return (JsonText.inAscii(fields) + "\n").getBytes(StandardCharsets.US_ASCII);
     }
 
-    private void name(String name) {
-        line.append(",\"").append(name).append("\":");
-    }
-
-    private void quote(String text) {
-        line.append('"');
-        text.codePoints().forEach(this::append);
-        line.append('"');
-    }
-
-    private void append(int codePoint) {
-        if (codePoint == '"' || codePoint == '\\') {
-            line.append('\\').appendCodePoint(codePoint);
-        } else if (' ' <= codePoint && codePoint <= '~') {
-            line.appendCodePoint(codePoint);
-        } else if (Character.getType(codePoint) == Character.SURROGATE) {
-            line.append('?'); // half a pair, which some readers of JSON refuse
-        } else {
-            for (char unit : Character.toChars(codePoint))
-                line.append("\\u").append(HexFormat.of().toHexDigits(unit));
-        }
+    /// The way through UTF-8 turns half a surrogate pair, which some readers of JSON refuse, into `?`.
+    private static String shortened(String text) {
+        String cut = text.length() > TEXT_MAX ? text.substring(0, TEXT_MAX) + "..." : text;
+        return new String(cut.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 }

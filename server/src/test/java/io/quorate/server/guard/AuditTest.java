@@ -65,6 +65,15 @@ class AuditTest {
     }
 
     @Test
+    void aNameThatIsCutInsideASurrogatePairStaysUnicode() {
+        String kept = "\u007F".repeat(511);
+        String line = new String(line("x").text("user", kept + "\uD83D\uDE00").bytes(), US_ASCII);
+
+        assertThat(line).matches("[ -~]+\n");
+        assertThat(json(line).getString("user")).isEqualTo(kept + "?...");
+    }
+
+    @Test
     void aHugeRequestMakesAShortLine() {
         byte[] line = line("x")
                 .texts("arguments", Collections.nCopies(100_000, new byte[1 << 20]))
