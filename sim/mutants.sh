@@ -14,6 +14,15 @@ Useful options of PIT:
 END
 }
 
+# Exits unless ShortStorms can run the storms $1. PIT would say only that a test has failed, and not why.
+check_storms() {
+    profiles=$(sed -n 's/^ *case "\([a-z]*\)".*/\1/p' "$root/sim/src/test/java/io/quorate/sim/ShortStorms.java" |
+        paste -sd '|' -)
+    storm="($profiles)=[1-9][0-9]{0,3}"
+    printf '%s\n' "$1" | grep -qxE "$storm(,$storm)*" ||
+        die "mutants: --storms $1 (must be none, or like log=3,all=1, with the profiles $profiles)"
+}
+
 # Writes the survivors in PIT's table $1 to the file $2, and prints the rate. A stopped run may leave half a line.
 report_mutants() {
     awk -F, -v survivors="sort -t: -k1,1 -k2,2n >'$2'" '
@@ -77,7 +86,13 @@ mutants() {
         classes=$classes$root/$module/target/classes:$root/$module/target/test-classes:
     done
     tests=$package.*Test
-    [ "$storms" = none ] || tests=$tests,io.quorate.sim.ShortStorms
+    if [ "$storms" != none ]; then
+        check_storms "$storms"
+        tests=$tests,io.quorate.sim.ShortStorms
+    fi
+    case $threads in
+    '' | *[!0-9]* | 0*) die "mutants: --threads $threads (must be a number from 1 on)" ;;
+    esac
 
     need_maven
     alone maven -q -Pmutants -pl sim -am test-compile >&2

@@ -34,7 +34,6 @@ class ShortStorms {
     static List<Arguments> seeds() {
         List<Arguments> seeds = new ArrayList<>();
         for (String storm : System.getProperty("quorate.storms", "").split(",", -1)) {
-            assertThat(storm).as("--storms takes PROFILE=SEEDS").matches("[a-z]+=[1-9]\\d{0,3}");
             String[] parts = storm.split("=", -1);
             for (long seed = 1; seed <= Long.parseLong(parts[1]); seed++) seeds.add(Arguments.of(parts[0], seed));
         }
@@ -47,6 +46,7 @@ class ShortStorms {
         assertThat(run(profile, seed).violation()).isEmpty();
     }
 
+    /// `sim/mutants.sh` reads the names of the profiles from this switch.
     private static SeedResult run(String profile, long seed) {
         return switch (profile) {
             case "node" -> Simulation.run(seed);
