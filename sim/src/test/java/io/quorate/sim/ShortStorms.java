@@ -27,8 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The storms of `./quorate mutants`, with each seed as a test of its own, so that PIT runs only the seeds that reach
-/// a mutant. The class's name does not end in `Test`, so that Maven does not run it.
+/// The storms of `./quorate mutants`, with each seed as a test of its own, so that PIT runs only the seeds
+/// that reach a mutant. The class's name does not end in `Test`, so that Maven does not run it.
 class ShortStorms {
     /// The first seeds of the profiles in the property `quorate.storms`, such as `log=3,transactions=1`.
     static List<Arguments> seeds() {

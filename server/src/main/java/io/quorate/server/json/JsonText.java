@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes maps, collections, texts, numbers, flags and null as one line of JSON. A map keeps its order.
 ///
-/// It needs only Jackson's core. An embedded node may share its class path with Spark, which refuses any version of
-/// Jackson's data binding but its own.
+/// It needs only Jackson's core. An embedded node may share its class path with Spark, which refuses any
+/// version of Jackson's data binding but its own.
 public final class JsonText {
     private static final JsonFactory FACTORY = new JsonFactory();
 

@@ -19,8 +19,8 @@ import org.bouncycastle.openssl.bc.BcPEMDecryptorProvider;
 
 /// Converts keys of PKCS#1 and SEC1, plain or encrypted, to PKCS#8, which is the only form that the JDK reads.
 ///
-/// A node with a key of PKCS#8 never loads this class, and so does not wait for the JVM to verify the signed jars of
-/// Bouncy Castle.
+/// A node with a key of PKCS#8 never loads this class, and so does not wait for the JVM to verify the signed
+/// jars of Bouncy Castle.
 final class OldKeyForms {
     private static final Pattern CIPHER = Pattern.compile("([\\w-]+),((?:\\p{XDigit}{16}){1,2})");
 
