@@ -217,7 +217,7 @@ final class ShardHost implements Figures {
         var limits = CommandLimits.of(configuration.get(Keys.PROTO_MAX_BULK_LEN))
                 .withListingsWithin(MemoryPlan.ofThisProcess().listingBytesMax(configuration))
                 .withDatabases(configuration.count(Keys.DATABASES));
-        List<Command> commands = new ArrayList<>(DataCommands.all(limits, encodings));
+        List<Command> commands = new ArrayList<>(DataCommands.all(limits, encodings, DataCommands.TYPES));
         commands.add(Lateness.command(limits));
         commands.addAll(NodeCommands.all(this));
         commands.addAll(new TableCommands(

@@ -25,6 +25,8 @@ public final class Head {
     public static final int SORTED_SET = 5;
     /// The type of a stream. The numbers 6 and 8 are taken: see [#STRING_IN_ROWS] and [#HASH_WITH_TIMES].
     public static final int STREAM = 7;
+    /// The highest code of a type: the two bits above it are flags.
+    public static final int TYPE_MAX = 63;
     /// Generation of a key that has no rows beside its head.
     public static final long NO_GENERATION = 0;
     /// Deadline of a key that never expires.
@@ -149,7 +151,12 @@ public final class Head {
         return row;
     }
 
-    /// The type: [#STRING], [#HASH], [#LIST], [#SET], [#SORTED_SET] or [#STREAM].
+    /// True if a type may have this code.
+    public static boolean isType(int code) {
+        return 0 < code && code <= TYPE_MAX && code != STRING_IN_ROWS && code != HASH_WITH_TIMES;
+    }
+
+    /// The code of the value's type, such as [#HASH].
     public int type() {
         int form = form();
         if (form == HASH_WITH_TIMES) return HASH;

@@ -60,13 +60,7 @@ record Content(long value, long lasting, long deadlineMillis, long fieldMillis) 
     /// As above, for a collection that is read in pages.
     static Content of(Paging collection, long deadlineMillis, long nowMillis) throws IOException {
         var sum = new Sum(nowMillis);
-        sum.kind = switch (collection.type()) {
-            case "list" -> Form.Kind.LIST;
-            case "set" -> Form.Kind.SET;
-            case "zset" -> Form.Kind.SORTED_SET;
-            case "hash" -> Form.Kind.HASH;
-            default -> Form.Kind.STREAM;
-        };
+        sum.kind = Form.Kind.named(collection.type());
         collection.forEach(page -> sum.add(page, sum.kind == Form.Kind.HASH ? collection.deadlines(page) : List.of()));
         if (sum.kind == Form.Kind.STREAM) sum.addGroups(collection);
         return sum.end(deadlineMillis);

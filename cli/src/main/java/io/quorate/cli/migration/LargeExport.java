@@ -32,12 +32,13 @@ final class LargeExport {
     }
 
     void write(int database, long deadlineMillis) throws IOException {
-        Form form = switch (collection.type()) {
-            case "list" -> Form.LIST;
-            case "set" -> Form.SET;
-            case "zset" -> Form.SORTED_SET;
-            case "hash" -> hasDeadlines() ? writer.timedHash() : Form.HASH;
-            default -> Form.STREAM_7;
+        Form form = switch (Form.Kind.named(collection.type())) {
+            case LIST -> Form.LIST;
+            case SET -> Form.SET;
+            case SORTED_SET -> Form.SORTED_SET;
+            case HASH -> hasDeadlines() ? writer.timedHash() : Form.HASH;
+            case STREAM -> Form.STREAM_7;
+            case STRING, MODULE -> throw new IllegalStateException("a " + collection.type() + " has no pages");
         };
         if (form == Form.HASH_WITH_TIMES) putLittle(firstMillis);
         writer.beginCollection(database, key, deadlineMillis, form, sink.toByteArray());

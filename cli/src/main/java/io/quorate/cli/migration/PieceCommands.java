@@ -28,20 +28,17 @@ record PieceCommands(String key, HeldDeadlines held) {
                 List.<String[]>of(
                         new String[] {"SET", key, Digest.text(dump.elements().next())});
             case STREAM -> ofStream(dump, payload);
-            case LIST, SET, HASH, SORTED_SET -> ofElements(dump);
+            case LIST -> ofElements("RPUSH", dump);
+            case SET -> ofElements("SADD", dump);
+            case HASH -> ofElements("HSET", dump);
+            case SORTED_SET -> ofElements("ZADD", dump);
+            case MODULE -> throw new IllegalStateException("the value of a module has no pieces");
         };
         return all.stream().gather(Gatherers.windowFixed(AT_ONCE)).toList();
     }
 
-    private List<String[]> ofElements(Dump dump) {
+    private List<String[]> ofElements(String name, Dump dump) {
         Form.Kind kind = dump.form().kind();
-        String name = switch (kind) {
-            case LIST -> "RPUSH";
-            case SET -> "SADD";
-            case HASH -> "HSET";
-            case SORTED_SET -> "ZADD";
-            case STRING, STREAM -> throw new IllegalStateException(kind + " has no elements");
-        };
         List<String[]> requests = new ArrayList<>();
         List<String[]> deadlines = new ArrayList<>();
         for (Elements elements = dump.elements(); elements.hasNext(); ) {

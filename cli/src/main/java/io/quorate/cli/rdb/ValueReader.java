@@ -3,6 +3,7 @@ package io.quorate.cli.rdb;
 import io.quorate.core.collection.StreamId;
 import io.quorate.core.rdb.Dump;
 import io.quorate.core.rdb.Form;
+import io.quorate.core.rdb.ModuleFields;
 import io.quorate.core.rdb.PackedStrings;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.MalformedException;
@@ -18,28 +19,26 @@ import java.util.Optional;
 /// @param scratch the folder for the pieces
 public record ValueReader(Input input, int version, Path scratch) {
     private static final int PIECE_BYTES = 1 << 20;
-    private static final int MODULE = 7;
     private static final int ARRAY = 28;
     private static final int ID_BYTES = 16;
-    private static final String MODULE_LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
     /// Reads a payload of `DUMP`.
     ///
-    /// @throws MalformedException if its form is unknown
+    /// @throws MalformedException if its form is unknown, or that of a module
     public static Value ofPayload(byte[] payload, Path scratch) throws IOException {
         var input = new Input(payload);
         int version = Dump.version(payload);
-        return new ValueReader(input, version, scratch).read(Form.of(input.next(), version));
+        Form form = Form.of(input.next(), version);
+        if (form == Form.MODULE) throw new MalformedException("a module's value");
+        return new ValueReader(input, version, scratch).read(form);
     }
 
     /// Passes a value of a type that Quorate lacks.
     ///
     /// @return the name of the type; empty if Quorate has it, and nothing was read
     Optional<String> passForeign(int code) throws IOException {
-        if (code == MODULE) {
-            long id = input.number();
-            var name = new StringBuilder();
-            for (int shift = 58; shift >= 10; shift -= 6) name.append(MODULE_LETTERS.charAt((int) (id >>> shift) & 63));
+        if (code == Form.MODULE.code()) {
+            String name = ModuleFields.nameOf(input.number());
             passModuleData();
             return Optional.of("a value of the module type " + name);
         }

@@ -1,42 +1,60 @@
 package io.quorate.core.collection;
 
 import io.quorate.core.store.Head;
-import io.quorate.core.store.Key;
-import io.quorate.core.store.WriteSet;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The elements of a stored value as clients know them, from its rows alone.
 ///
-/// Elements are flat lists of parts: the string; a field and its value; a member; a member and its score of eight
-/// bytes; an item of a list; the id of an entry and its encoded fields. The deadlines of a hash's fields are
-/// parts, too: a field, and eight bytes of milliseconds, or no bytes if the field has lost its deadline.
-public final class Contents {
+/// Elements are flat lists of parts, such as a field and its value: each type chooses its own. The deadlines of
+/// a hash's fields are parts, too: a field, and eight bytes of milliseconds, or no bytes if it has lost its
+/// deadline.
+///
+/// @param assigned the parts of the elements that were added or changed
+/// @param removed the names of the removed elements
+/// @param end further bytes of a patch, which only its type reads
+public record Contents(List<byte[]> assigned, List<byte[]> removed, byte[] end) {
     private static final byte[] NO_BYTES = {};
 
-    /// The first byte of the elements that are members of a sorted set, or entries of a stream.
-    private static final byte[] OWN = {1};
+    /// An element row that a transaction has changed.
+    ///
+    /// @param element the row's key within its generation
+    /// @param value null if the row is deleted
+    public record Row(byte[] element, byte @Nullable [] value) {}
 
-    private Contents() {}
+    public static Contents of(List<byte[]> assigned) {
+        return new Contents(assigned, List.of(), NO_BYTES);
+    }
 
-    /// The parts of a value that has no rows beside its head.
-    public static List<byte[]> inHead(Head head) {
-        if (head.type() == Head.STRING) return List.of(head.value());
+    /// The changes to elements that have names.
+    ///
+    /// @param names gives the name in an element's key; null for a row that only indexes or counts elements
+    /// @param hasValues whether the row's value follows each assigned name
+    public static Contents of(List<Row> rows, Function<byte[], byte @Nullable []> names, boolean hasValues) {
+        var contents = new Contents(new ArrayList<>(), new ArrayList<>(), NO_BYTES);
+        for (Row row : rows) {
+            byte[] name = names.apply(row.element());
+            if (name == null) continue;
+            (row.value() == null ? contents.removed : contents.assigned).add(name);
+            if (row.value() != null && hasValues) contents.assigned.add(row.value());
+        }
+        return contents;
+    }
+
+    /// The parts of a collection that has no rows beside its head.
+    ///
+    /// @param reader reads one element, and adds its parts
+    public static List<byte[]> inHead(Head head, BiConsumer<ByteSource, List<byte[]>> reader) {
         ByteSource source = Members.inHead(head);
         long count = source.getVarint();
         long _ = source.getVarint();
         List<byte[]> parts = new ArrayList<>();
-        for (; count > 0; count--) {
-            byte[] score = head.type() == Head.SORTED_SET ? source.getBytes(Long.BYTES) : null;
-            parts.add(source.getSized());
-            if (score != null) parts.add(score);
-            else if (head.type() == Head.HASH) parts.add(source.getSized());
-            else if (head.type() == Head.SET) source.skip(source.getCount(1));
-        }
+        for (; count > 0; count--) reader.accept(source, parts);
         return parts;
     }
 
@@ -56,69 +74,14 @@ public final class Contents {
         return parts;
     }
 
-    /// Adds the change of an element row to the deadlines of fields, if the row has one.
-    ///
-    /// @param head of a collection in rows
-    public static void addDeadline(Head head, WriteSet.Change.OfRow change, List<byte[]> deadlines) {
-        if (!head.hasTimes()) return;
-        byte[] row = change.key().bytes();
-        byte[] field = FieldTimes.fieldOf(Arrays.copyOfRange(row, Key.ELEMENT_PREFIX, row.length));
-        if (field == null) return;
-        deadlines.add(field);
-        deadlines.add(change instanceof WriteSet.Change.Delete ? NO_BYTES : change.newValue());
-    }
-
-    /// Adds the change of an element row to the assigned parts, or to the names of the removed elements. Rows that
-    /// only index or count elements are left out.
-    ///
-    /// @param head of a collection in rows
-    public static void add(Head head, WriteSet.Change.OfRow change, List<byte[]> assigned, List<byte[]> removed) {
-        byte[] row = change.key().bytes();
-        byte[] name = nameOf(head, new Element(Arrays.copyOfRange(row, Key.ELEMENT_PREFIX, row.length), NO_BYTES));
-        if (name == null) return;
-        if (change instanceof WriteSet.Change.Delete) {
-            removed.add(name);
-            return;
+    /// The deadlines of fields that some rows set or remove.
+    public static List<byte[]> deadlinesIn(Head head, List<Row> rows) {
+        if (!head.hasTimes()) return List.of();
+        List<byte[]> parts = new ArrayList<>();
+        for (Row row : rows) {
+            byte[] field = FieldTimes.fieldOf(row.element());
+            if (field != null) Collections.addAll(parts, field, row.value() == null ? NO_BYTES : row.value());
         }
-        if (head.type() == Head.STREAM && !hasEntry(head, name)) return;
-        if (head.type() != Head.LIST) assigned.add(name);
-        if (head.type() != Head.SET) assigned.add(change.newValue());
-    }
-
-    private static byte @Nullable [] nameOf(Head head, Element element) {
-        byte[] key = element.key();
-        return switch (head.type()) {
-            case Head.SORTED_SET -> key[0] == OWN[0] ? Places.nameOf(element, OWN) : null;
-            case Head.STREAM -> key[0] == OWN[0] ? Arrays.copyOfRange(key, OWN.length, key.length) : null;
-            case Head.LIST -> key;
-            default ->
-                head.hasTimes() && Arrays.compareUnsigned(key, FieldTimes.START) >= 0
-                        ? null
-                        : Places.nameOf(element, NO_BYTES);
-        };
-    }
-
-    /// False for an entry that the transaction has added, and then trimmed as part of a range.
-    private static boolean hasEntry(Head stream, byte[] id) {
-        return firstOf(stream).filter(first -> !idOf(id).isBelow(first)).isPresent();
-    }
-
-    /// The id of a stream's first entry; empty if it has none.
-    public static Optional<StreamId> firstOf(Head stream) {
-        ByteSource source = Members.inHead(stream);
-        if (source.getVarint() == 0) return Optional.empty();
-        long _ = source.getVarint();
-        var _ = StreamId.decode(source);
-        return Optional.of(StreamId.decode(source));
-    }
-
-    /// The id of an entry, from its first part.
-    public static StreamId idOf(byte[] part) {
-        return StreamId.atEnd(part);
-    }
-
-    /// An entry, from its two parts.
-    public static StreamEntry entryOf(byte[] id, byte[] fields) {
-        return StreamEntry.of(idOf(id), fields);
+        return parts;
     }
 }

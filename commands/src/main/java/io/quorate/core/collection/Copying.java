@@ -10,14 +10,9 @@ import java.util.List;
 ///
 /// @param head of `from`
 /// @param generation of the copy; [Head#NO_GENERATION] before the first row
-/// @param next the first element that is not copied yet; no bytes at the beginning
+/// @param next the first element that is not copied yet; no bytes for the first of all
 public record Copying(Key from, Head head, Key to, long generation, byte[] next) implements Making {
     private static final byte[] NO_BYTES = new byte[0];
-
-    public static Copying of(Key from, Head head, Key to) {
-        byte[] first = head.type() == Head.STREAM ? StreamEntries.firstElement(head) : NO_BYTES;
-        return new Copying(from, head, to, Head.NO_GENERATION, first);
-    }
 
     @Override
     public Progress next(Transaction transaction, int countMax) {

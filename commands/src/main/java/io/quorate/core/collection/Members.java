@@ -96,6 +96,12 @@ public final class Members {
         return source;
     }
 
+    /// The name in an element's key; null for the row of a deadline.
+    public static byte @Nullable [] nameOf(Head stored, byte[] element) {
+        boolean isDeadline = stored.hasTimes() && Arrays.compareUnsigned(element, FieldTimes.START) >= 0;
+        return isDeadline ? null : Places.nameOf(element, NO_BYTES);
+    }
+
     private void leaveOutPast(FieldTimes deadlines) {
         for (byte[] name : deadlines.before(transaction.nowMillis(), Integer.MAX_VALUE)) {
             remove(name);
@@ -511,6 +517,6 @@ public final class Members {
     }
 
     private static Member member(Element element) {
-        return new Member(Places.nameOf(element, NO_BYTES), element.value());
+        return new Member(Places.nameOf(element.key(), NO_BYTES), element.value());
     }
 }

@@ -29,8 +29,8 @@ final class Places {
     }
 
     /// The name that a row belongs to.
-    static byte[] nameOf(Element element, byte[] prefix) {
-        return Arrays.copyOfRange(element.key(), prefix.length + BYTES, element.key().length);
+    static byte[] nameOf(byte[] element, byte[] prefix) {
+        return Arrays.copyOfRange(element, prefix.length + BYTES, element.length);
     }
 
     /// A place as bytes in the same order.

@@ -105,7 +105,7 @@ public final class Ranking implements Ranked {
         Places.Portion portion = Places.from(rows(), MEMBERS, place, head.portion(countMax));
         for (Element element : portion.elements()) {
             found.add(new Scored(
-                    Places.nameOf(element, MEMBERS), Double.longBitsToDouble(Scored.number(element.value(), 0))));
+                    Places.nameOf(element.key(), MEMBERS), Double.longBitsToDouble(Scored.number(element.value(), 0))));
         }
         return new Portion(found, portion.next());
     }
@@ -422,5 +422,10 @@ public final class Ranking implements Ranked {
 
     RankIndex index() {
         return new RankIndex(rows(), countedTogetherMax);
+    }
+
+    /// The member in an element's key; null for a row that orders or counts members.
+    public static byte @Nullable [] memberOf(byte[] element) {
+        return element[0] == MEMBERS[0] ? Places.nameOf(element, MEMBERS) : null;
     }
 }

@@ -92,13 +92,6 @@ public final class StreamEntries {
         tail = StreamNode.decode(source);
     }
 
-    /// Number of entries of a stored stream.
-    public static long countOf(Head stored) {
-        var source = new ByteSource(stored.rest());
-        source.getByte();
-        return source.getVarint();
-    }
-
     /// Number of entries.
     public long count() {
         return count;
@@ -593,13 +586,22 @@ public final class StreamEntries {
         return Head.collection(Head.STREAM, deadlineMillis, rows.generation(), rest.toByteArray());
     }
 
-    /// The first element of a stream: those in front of it are buried.
-    static byte[] firstElement(Head head) {
-        var source = new ByteSource(head.rest());
-        source.getByte();
+    /// The first id of a stored stream: the entries in front of it are buried.
+    public static StreamId firstOf(Head head) {
+        ByteSource source = Members.inHead(head);
         source.getVarint();
         source.getVarint();
         StreamId.decode(source);
-        return StreamId.decode(source).behind(ENTRY);
+        return StreamId.decode(source);
+    }
+
+    /// The element's key of an entry.
+    public static byte[] elementOf(StreamId id) {
+        return id.behind(ENTRY);
+    }
+
+    /// The bytes of the id in an element's key; null for a row that is no entry.
+    public static byte @Nullable [] idOf(byte[] element) {
+        return element[0] == ENTRY[0] ? Arrays.copyOfRange(element, ENTRY.length, element.length) : null;
     }
 }

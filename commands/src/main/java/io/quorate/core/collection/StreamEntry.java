@@ -36,7 +36,7 @@ public record StreamEntry(StreamId id, List<byte[]> fields, long arrival) {
         return sink.toByteArray();
     }
 
-    static StreamEntry of(StreamId id, byte[] encoded) {
+    public static StreamEntry of(StreamId id, byte[] encoded) {
         var source = new ByteSource(encoded);
         List<byte[]> fields = new ArrayList<>();
         while (source.remaining() > 0) fields.add(source.getSized());

@@ -74,7 +74,7 @@ public record StreamId(long millis, long sequence) implements Comparable<StreamI
     }
 
     /// Reads the id at the end of some bytes.
-    static StreamId atEnd(byte[] bytes) {
+    public static StreamId atEnd(byte[] bytes) {
         var source = new ByteSource(bytes, bytes.length - BYTES, BYTES);
         return new StreamId(source.getLong(), source.getLong());
     }

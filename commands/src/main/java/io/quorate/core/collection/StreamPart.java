@@ -11,6 +11,13 @@ public sealed interface StreamPart {
     /// Builds a stream.
     Shape<StreamPart> SHAPE = StreamPart::with;
 
+    /// The bytes of an entry's fields and values; 0 for another part.
+    default long fieldBytes() {
+        long bytes = 0;
+        if (this instanceof Entry(StreamEntry entry)) for (byte[] field : entry.fields()) bytes += field.length;
+        return bytes;
+    }
+
     record Entry(StreamEntry entry) implements StreamPart {}
 
     /// Properties of the stream: see the methods of these names in [StreamEntries].

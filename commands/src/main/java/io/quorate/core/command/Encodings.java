@@ -1,16 +1,7 @@
 package io.quorate.core.command;
 
-import io.quorate.core.collection.Extent;
-import io.quorate.core.collection.Members;
-import io.quorate.core.collection.Ranking;
-import io.quorate.core.collection.Scored;
-import io.quorate.core.collection.Traits;
-import io.quorate.core.store.Head;
-import io.quorate.core.store.Key;
-import java.util.List;
-
-/// Names the encoding that Redis would choose for a collection: tools ask for it. Here a collection has one form,
-/// whatever the bounds; only estimates ([HyperLogLog]) have two.
+/// The bounds by which Redis chooses the encoding of a value: see [ValueType#encoding]. Here a collection has
+/// one form, whatever the bounds; only estimates ([HyperLogLog]) have two.
 public final class Encodings {
     /// The sizes up to which Redis packs a value.
     ///
@@ -40,16 +31,11 @@ public final class Encodings {
             long nodeBytes) {
         /// The defaults of Redis.
         public static final Bounds USUAL = new Bounds(512, 64, 512, 128, 64, 128, 64, -2, 3_000, 100, 4_096);
+
+        public boolean areUsual() {
+            return equals(USUAL);
+        }
     }
-
-    /// Bytes of a packed list for -1; each step doubles them.
-    private static final long LIST_BYTES = 4_096;
-    /// Bytes of a packed list whose bound is a number of elements.
-    private static final long LIST_BYTES_MAX = 8_192;
-    /// Bytes that a packed list takes, beside its elements.
-    private static final int LIST_OVERHEAD = 7;
-
-    private static final int ELEMENT_OVERHEAD = 2;
 
     private Bounds bounds = Bounds.USUAL;
 
@@ -72,59 +58,7 @@ public final class Encodings {
         return bounds.nodeBytes() == 0 ? Long.MAX_VALUE : bounds.nodeBytes();
     }
 
-    /// The encoding of a collection.
-    public String of(Execution execution, Key key, Head head) {
-        return switch (head.type()) {
-            case Head.HASH -> {
-                String packed = head.hasTimes() ? "listpackex" : "listpack";
-                yield isPackedHash(execution, key, head) ? packed : "hashtable";
-            }
-            case Head.SORTED_SET -> isPackedSortedSet(execution, key, head) ? "listpack" : "skiplist";
-            case Head.LIST -> isPackedList(Extent.of(head)) ? "listpack" : "quicklist";
-            case Head.SET -> ofSet(execution, key, head);
-            case Head.STREAM -> "stream";
-            default -> throw new IllegalArgumentException("a collection of the type " + head.type());
-        };
-    }
-
-    private boolean isPackedHash(Execution execution, Key key, Head head) {
-        if (isUsual()) return !Traits.have(head, Traits.LONG | Traits.VERY_MANY);
-        return Extent.of(head).count() <= bounds.hashEntries()
-                && members(execution, key, head).stream()
-                        .allMatch(field -> Math.max(field.name().length, field.value().length) <= bounds.hashBytes());
-    }
-
-    private boolean isPackedSortedSet(Execution execution, Key key, Head head) {
-        if (isUsual()) return !Traits.have(head, Traits.LONG | Traits.MANY);
-        long count = Extent.of(head).count();
-        if (count > bounds.sortedSetEntries()) return false;
-        List<Scored> members = new Ranking(execution.transaction(), key, head).range(0, count);
-        return members.stream().allMatch(scored -> scored.member().length <= bounds.sortedSetBytes());
-    }
-
-    private boolean isPackedList(Extent extent) {
-        long bytes = LIST_OVERHEAD + extent.bytes() + ELEMENT_OVERHEAD * extent.count();
-        if (bounds.list() >= 0) return extent.count() <= Math.max(1, bounds.list()) && bytes <= LIST_BYTES_MAX;
-        return bytes <= LIST_BYTES << Math.min(5, -bounds.list()) - 1;
-    }
-
-    private String ofSet(Execution execution, Key key, Head head) {
-        if (isUsual()) {
-            if (!Traits.have(head, Traits.TEXT | Traits.VERY_MANY)) return "intset";
-            return Traits.have(head, Traits.LONG | Traits.MANY) ? "hashtable" : "listpack";
-        }
-        long count = Extent.of(head).count();
-        if (!Traits.have(head, Traits.TEXT) && count <= bounds.numbers()) return "intset";
-        boolean isPacked = count <= bounds.setEntries()
-                && members(execution, key, head).stream().allMatch(each -> each.name().length <= bounds.setBytes());
-        return isPacked ? "listpack" : "hashtable";
-    }
-
-    private static List<Members.Member> members(Execution execution, Key key, Head head) {
-        return new Members(execution.transaction(), key, head.type(), head).all();
-    }
-
-    private boolean isUsual() {
-        return bounds.equals(Bounds.USUAL);
+    public Bounds bounds() {
+        return bounds;
     }
 }

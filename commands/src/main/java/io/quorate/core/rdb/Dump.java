@@ -1,6 +1,5 @@
 package io.quorate.core.rdb;
 
-import io.quorate.core.collection.StreamEntry;
 import io.quorate.core.collection.StreamPart;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -59,7 +58,7 @@ public final class Dump {
         return new Dump(payload, Form.of(value(payload).getByte(), version(payload)));
     }
 
-    /// The name of the value's type if Redis has that type and Quorate does not; else null.
+    /// The name of the value's type for the error if Quorate lacks it; null if the form is no such type.
     ///
     /// @param payload one that [#isWhole(byte\[\])]
     public static @Nullable String foreign(byte[] payload) {
@@ -84,6 +83,19 @@ public final class Dump {
         return form;
     }
 
+    /// The name of the value's type, as `TYPE` replies it.
+    ///
+    /// @throws MalformedException if it cannot be read
+    public String typeName() {
+        return form == Form.MODULE ? ModuleFields.nameOf(PackedStrings.number(content())) : form.kind().typeName;
+    }
+
+    private ByteSource content() {
+        ByteSource source = value(payload);
+        source.getByte();
+        return source;
+    }
+
     /// True for a hash whose fields may have deadlines.
     public boolean hasTimes() {
         return form == Form.HASH_WITH_TIMES || form == Form.HASH_WITH_TIMES_LISTPACK || form == Form.HASH_OF_VALKEY;
@@ -101,15 +113,13 @@ public final class Dump {
         long count = 0;
         long bytes = 0;
         if (form.kind() == Form.Kind.STREAM) {
-            for (Iterator<StreamPart> parts = streamParts(); parts.hasNext(); count++) {
-                if (!(parts.next() instanceof StreamPart.Entry(StreamEntry entry))) continue;
-                for (byte[] field : entry.fields()) bytes += field.length;
-            }
+            for (Iterator<StreamPart> parts = streamParts(); parts.hasNext(); count++)
+                bytes += parts.next().fieldBytes();
             return new Size(count, bytes);
         }
         Elements elements = elements();
         if (!elements.hasNext()) throw new MalformedException("an empty collection");
-        boolean areNames = form.kind() != Form.Kind.STRING && form.kind() != Form.Kind.LIST;
+        boolean areNames = form.kind() != Form.Kind.STRING && form.kind() != Form.Kind.LIST && form != Form.MODULE;
         var repetition = new Repetition();
         for (; elements.hasNext(); count++) {
             byte[] element = elements.next();
@@ -142,17 +152,14 @@ public final class Dump {
     ///
     /// Each step throws [MalformedException] if they cannot be read.
     public Iterator<StreamPart> streamParts() {
-        ByteSource source = value(payload);
-        source.getByte();
-        return new StreamParts(source, form);
+        return new StreamParts(content(), form);
     }
 
     /// The value of a string, or all elements of a collection but a stream, from the first on.
     ///
     /// @throws MalformedException if they cannot be read
     public Elements elements() {
-        ByteSource source = value(payload);
-        source.getByte();
+        ByteSource source = content();
         return switch (form) {
             case STRING -> new OneElement(PackedStrings.string(source));
             case LIST, SET, HASH, HASH_OF_VALKEY, SORTED_SET, SORTED_SET_WITH_TEXT -> new PlainElements(source, form);
@@ -162,6 +169,7 @@ public final class Dump {
             case LIST_OF_ZIPLISTS, LIST_OF_LISTPACKS -> new Nodes(source, form);
             case HASH_WITH_TIMES -> new TimedFields(source);
             case HASH_WITH_TIMES_LISTPACK -> new TimedListpack(source);
+            case MODULE -> new ModuleFields(source);
             case STREAM, STREAM_7, STREAM_7_2, STREAM_8_6, STREAM_8_8 ->
                 throw new IllegalStateException("a stream has parts");
         };

@@ -53,6 +53,13 @@ public final class DumpWriter {
         return writer;
     }
 
+    /// Begins the value of a module's type. The caller adds tags as numbers, and fields: see [ModuleFields].
+    public static DumpWriter module(String name, int encodingVersion) {
+        var writer = new DumpWriter(Form.MODULE, 0);
+        writer.putNumber(ModuleFields.idOf(name, encodingVersion));
+        return writer;
+    }
+
     /// Adds a count, or any 64 bits.
     public void putNumber(long number) {
         PackedStrings.putLength(sink, number);

@@ -12,6 +12,8 @@ public enum Form {
     SORTED_SET_WITH_TEXT(3, Kind.SORTED_SET),
     HASH(4, Kind.HASH),
     SORTED_SET(5, Kind.SORTED_SET),
+    /// See [ModuleFields].
+    MODULE(7, Kind.MODULE),
     LIST_ZIPLIST(10, Kind.LIST),
     SET_INTSET(11, Kind.SET),
     SORTED_SET_ZIPLIST(12, Kind.SORTED_SET),
@@ -38,12 +40,26 @@ public enum Form {
 
     /// The type of a value, independent of its form.
     public enum Kind {
-        STRING,
-        LIST,
-        SET,
-        SORTED_SET,
-        HASH,
-        STREAM
+        STRING("string"),
+        LIST("list"),
+        SET("set"),
+        SORTED_SET("zset"),
+        HASH("hash"),
+        STREAM("stream"),
+        /// Any other type. Each has its name in its payloads.
+        MODULE("");
+
+        final String typeName;
+
+        Kind(String typeName) {
+            this.typeName = typeName;
+        }
+
+        /// @param typeName as `TYPE` replies it
+        public static Kind named(String typeName) {
+            for (Kind kind : values()) if (kind.typeName.equals(typeName)) return kind;
+            return MODULE;
+        }
     }
 
     /// First version number of Valkey's own series, which began with its release 9.

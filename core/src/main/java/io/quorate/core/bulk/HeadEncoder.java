@@ -1,7 +1,8 @@
 package io.quorate.core.bulk;
 
-import io.quorate.core.collection.StreamEntries;
-import io.quorate.core.command.TypeName;
+import io.quorate.core.collection.Extent;
+import io.quorate.core.command.ValueTypes;
+import io.quorate.core.rdb.DumpWriter;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.Page;
@@ -28,14 +29,16 @@ final class HeadEncoder implements Scan.Filter {
 
     private final KeyMatcher matcher;
     private final PageRequest request;
+    private final ValueTypes types;
     private final boolean givesWay;
     private final ByteSink sink = new ByteSink(USUAL_BYTES);
     private final PageWriter writer;
 
     /// @param givesWay see [Scan.Filter#givesWay()]
-    HeadEncoder(KeyMatcher matcher, PageRequest request, boolean givesWay) {
+    HeadEncoder(KeyMatcher matcher, PageRequest request, ValueTypes types, boolean givesWay) {
         this.matcher = matcher;
         this.request = request;
+        this.types = types;
         this.givesWay = givesWay;
         writer = new PageWriter(request, sink);
     }
@@ -43,15 +46,16 @@ final class HeadEncoder implements Scan.Filter {
     /// Adds an encoded row to a reply, unless its key has expired. The client fetches a hash with expired fields.
     ///
     /// @param isPast tells whether a deadline has passed
-    static void copy(Page.Row row, LongPredicate isPast, HeadPages.Dumper dumper, PageWriter reply) {
+    void copy(Page.Row row, LongPredicate isPast, HeadPages.Dumper dumper, PageWriter reply) {
         var source = new ByteSource(row.value());
         if (isPast.test(source.getLong())) return;
         if (isPast.test(source.getLong())) {
-            reply.alone(row.key().bytes(), Key.HEAD_PREFIX, TypeName.of(Head.HASH), 0);
+            reply.alone(row.key().bytes(), Key.HEAD_PREFIX, types.nameOf(Head.HASH), 0);
         } else if (source.getByte() == PageWriter.DUMPED) {
             Key key = Key.ofHead(row.key());
             Head head = Head.decode(source.getBytes(source.remaining()));
-            dumper.dump(key, head).ifPresent(payload -> reply.dumped(key, head, payload));
+            DumpWriter dump = dumper.dump(key, head);
+            if (dump != null) reply.dumped(key, head, dump.end().toByteArray());
         } else {
             reply.encoded(row.value(), DEADLINES_BYTES);
         }
@@ -70,23 +74,24 @@ final class HeadEncoder implements Scan.Filter {
     @Override
     public byte[] converted(byte[] key, byte[] part, int length) {
         Head head = Head.decode(part);
-        int type = head.type();
         boolean isInHead = part.length == length && head.generation() == Head.NO_GENERATION;
+        Head shown = isInHead ? types.of(head.type()).inBulk(head) : head;
+        int type = shown.type();
         sink.truncate(0);
         sink.putLong(head.deadlineMillis());
-        sink.putLong(type == Head.HASH ? head.fieldDeadlineMillis() : Long.MAX_VALUE);
+        sink.putLong(head.fieldDeadlineMillis());
         if (request.hasDumps() && isInHead) {
             sink.putByte(PageWriter.DUMPED);
             sink.putBytes(part); // the shard dumps it
         } else if (type == Head.STRING && (isInHead || !request.hasValues())) {
-            writer.string(key, Key.HEAD_PREFIX, head);
+            writer.string(key, Key.HEAD_PREFIX, shown);
         } else if (type == Head.HASH && !request.needsFields()) {
             writer.hash(key, Key.HEAD_PREFIX, NO_FIELDS);
         } else if (type == Head.HASH && isInHead) {
-            writer.hash(key, Key.HEAD_PREFIX, Pairs.of(head));
+            writer.hash(key, Key.HEAD_PREFIX, Pairs.of(shown));
         } else {
-            long entryCount = type == Head.STREAM ? StreamEntries.countOf(head) : 0;
-            writer.alone(key, Key.HEAD_PREFIX, TypeName.of(type), entryCount);
+            long entryCount = type == Head.STREAM ? Extent.of(head).count() : 0;
+            writer.alone(key, Key.HEAD_PREFIX, types.of(type).name(), entryCount);
         }
         return sink.toByteArray();
     }

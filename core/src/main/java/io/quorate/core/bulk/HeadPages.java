@@ -2,8 +2,10 @@ package io.quorate.core.bulk;
 
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.ValueTypes;
 import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.KeySpan;
+import io.quorate.core.rdb.DumpWriter;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.Head;
@@ -18,23 +20,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Reads a page of a partition with a leader, in one pass over its head rows.
 public final class HeadPages {
-    /// Serializes a value that lies in its head row; empty if all its fields have expired.
-    public interface Dumper {
-        Optional<byte[]> dump(Key key, Head head);
+    /// Serializes a value that lies in its head row; null if all its fields have expired.
+    interface Dumper {
+        @Nullable
+        DumpWriter dump(Key key, Head head);
     }
 
     private HeadPages() {}
 
     /// Carries out `BULK READ` in database 0.
-    public static Reply read(Execution execution, KnownTables tables, Pace pace, Dumper dumper) {
+    public static Reply read(Execution execution, KnownTables tables, Pace pace, ValueTypes types) {
         PageRequest request = PageRequest.of(execution.arguments());
         if (request.isEnd()) return PageWriter.confirmed();
         Rules rules = execution.transaction().rules();
         Rest rest = Rest.of(request, tables, rules);
-        var encoder = new HeadEncoder(new KeyMatcher(request, tables.tables()), request, pace.isThrottling());
+        var encoder = new HeadEncoder(new KeyMatcher(request, tables.tables()), request, types, pace.isThrottling());
         int keyCount = pace.keysOfPage(request.count());
         Transaction transaction = execution.transaction();
         boolean isOrdered = request.token().isOrdered();
@@ -45,6 +49,7 @@ public final class HeadPages {
             page = isOrdered ? inOrder(transaction, request, keys, heads) : transaction.scan(heads);
         }
         var writer = new PageWriter(request, bytesOf(page));
+        Dumper dumper = (key, head) -> types.of(head.type()).dump(transaction, key, head);
         LongPredicate isPast = transaction::isPast;
         Optional<RowKey> next = page.next();
         GatheredKeys.Side side =
@@ -62,7 +67,7 @@ public final class HeadPages {
                 break;
             }
             if (!isBounded || isWanted.test(Key.bytesOfHead(row.key().bytes())))
-                HeadEncoder.copy(row, isPast, dumper, writer);
+                encoder.copy(row, isPast, dumper, writer);
             done = row.key();
         }
         if (!isOrdered && next.isPresent()) next = Optional.of(PageWriter.withoutKey(next.get(), done));

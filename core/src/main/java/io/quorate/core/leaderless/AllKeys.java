@@ -3,6 +3,7 @@ package io.quorate.core.leaderless;
 import io.quorate.core.bulk.PageRequest;
 import io.quorate.core.command.Glob;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.command.keyspace.ScanRequest;
 import io.quorate.core.merge.Cell;
 import io.quorate.core.quorum.CellRow;
@@ -101,7 +102,7 @@ final class AllKeys {
     }
 
     private void scan(Request request) {
-        ScanRequest asked = ScanRequest.of(trial.arguments(request), true);
+        ScanRequest asked = ScanRequest.of(trial.arguments(request), true, DataCommands.TYPES);
         if (asked.from() >= Key.PLACES) {
             answer(request, 0, List.of());
             return;

@@ -4,7 +4,7 @@ import io.quorate.core.bulk.KeyMatcher;
 import io.quorate.core.bulk.PageRequest;
 import io.quorate.core.bulk.PageWriter;
 import io.quorate.core.bulk.Pairs;
-import io.quorate.core.command.TypeName;
+import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.merge.Cell;
 import io.quorate.core.merge.Dotted;
 import io.quorate.core.quorum.CellRow;
@@ -104,7 +104,7 @@ final class CellPages {
         } else if (keyCount > 1) {
             answer(Optional.of(last.deadline()));
         } else if (type != 0) {
-            if (isSelected(last)) writer.alone(last.key, 0, TypeName.of(type), 0);
+            if (isSelected(last)) writer.alone(last.key, 0, DataCommands.TYPES.nameOf(type), 0);
             answerBehind(last, Optional.of(last.end()));
         } else {
             request.at.later(() -> readFrom(page.end().get())); // all elements so far are removed
@@ -148,7 +148,7 @@ final class CellPages {
         if (its != null) done = its.deadline();
         if (its == null || type == 0 || type == Head.STRING || !isSelected(its)) return;
         var pairs = new Pairs(fields.array(), 0, fieldCount);
-        if (type != Head.HASH) writer.alone(its.key, 0, TypeName.of(type), 0);
+        if (type != Head.HASH) writer.alone(its.key, 0, DataCommands.TYPES.nameOf(type), 0);
         else if (asked.admits(pairs)) writer.hash(its.key, 0, pairs);
     }
 

@@ -2,8 +2,9 @@
 ///
 /// Begin at [LeaderlessCommands]. A node carries out a request through its [Coordinator], which is a replica of the
 /// partition. Argument parsing, replies and error texts are those of `command`. May use `bulk`, `collection`,
-/// `command`, `command.element`, `command.keyspace`, `command.number`, `command.table`, `command.zset`, `identity`,
-/// `lateness`, `merge`, `partition`, `quorum`, `rule`, `store`, `table`, `time`, `wire`.
+/// `command`, `command.catalog`, `command.element`, `command.keyspace`, `command.number`, `command.table`,
+/// `command.zset`, `identity`, `lateness`, `merge`, `partition`, `quorum`, `rule`, `store`, `table`, `time`,
+/// `wire`.
 ///
 /// The outcome of each command where replicas disagree: docs/internals/leaderless.md, section "Commands".
 @NullMarked

@@ -14,7 +14,6 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.HelpText;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.key.Dumps;
 import io.quorate.core.control.Addresses;
 import io.quorate.core.control.Description;
 import io.quorate.core.control.Member;
@@ -124,7 +123,7 @@ final class BulkCommands {
                 execution,
                 shard.get().knownTables(),
                 shard.get().bulkPace(),
-                (key, head) -> Dumps.payload(execution.transaction(), key, head));
+                shard.get().types());
     }
 
     private Reply pace(Execution execution) {

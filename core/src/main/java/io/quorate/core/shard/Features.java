@@ -3,6 +3,7 @@ package io.quorate.core.shard;
 import io.quorate.core.bulk.Pace;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
+import io.quorate.core.command.ValueTypes;
 import io.quorate.core.leaderless.LeaderlessCommands;
 import io.quorate.core.shard.auth.Authorizer;
 import io.quorate.core.shard.blocking.BlockingRequests;
@@ -81,6 +82,7 @@ final class Features {
     final IdleTimes idleTimes;
     final Salt salt;
     final ChangeFeeds feeds;
+    final ValueTypes types;
     final RequestParser parser;
     final ShardContext shard;
     private final Watermarks watermarks;
@@ -135,7 +137,8 @@ final class Features {
         hotKeys = new HotKeys(shard.env(), shard.partitions());
         caches = new Caches(shard, storage, counts, watches::isWatched);
         idleTimes = new IdleTimes(shard, storage.memory().readBytesMax(), caches::restore);
-        feeds = new ChangeFeeds(shard, storage, authorizer::allows);
+        types = ValueTypes.of(given);
+        feeds = new ChangeFeeds(shard, storage, types, authorizer::allows);
         room = new RoomQueue(storage.backpressure(), shard.scheduler());
         replyRoom = new ReplyRoom(shard, storage.memory().readBytesMax());
         parser = new RequestParser(commands(given, storage), shard.errors());

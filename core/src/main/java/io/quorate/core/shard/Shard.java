@@ -8,6 +8,7 @@ import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.ValueTypes;
 import io.quorate.core.command.keyspace.Keyspace;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.LogRecord;
@@ -332,6 +333,10 @@ public final class Shard {
     /// The change feeds.
     public ChangeFeeds feeds() {
         return features.feeds;
+    }
+
+    public ValueTypes types() {
+        return features.types;
     }
 
     /// The times since keys were last used.

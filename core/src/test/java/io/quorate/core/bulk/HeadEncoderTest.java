@@ -3,6 +3,7 @@ package io.quorate.core.bulk;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.store.Head;
@@ -13,7 +14,6 @@ import io.quorate.core.store.Scan;
 import io.quorate.core.wire.ByteSink;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -70,16 +70,12 @@ class HeadEncoderTest {
                         Stream.of(options).map(HeadEncoderTest::bytes))
                 .toArray(byte[][]::new);
         PageRequest request = PageRequest.of(arguments);
-        var encoder = new HeadEncoder(new KeyMatcher(request, List.of()), request, false);
+        var encoder = new HeadEncoder(new KeyMatcher(request, List.of()), request, DataCommands.TYPES, false);
         byte[] key = bytes("\0".repeat(Key.HEAD_PREFIX) + "k");
         List<Page.Row> rows = new ArrayList<>();
         new Scan(new RowKey(key), RowKey.startOf(RowKey.END_OF_DATA_SPACES), 1, encoder).keep(key, head.row(), rows);
         var sink = new ByteSink(0);
-        HeadEncoder.copy(
-                rows.getFirst(),
-                millis -> millis < nowMillis,
-                (_, _) -> Optional.empty(),
-                new PageWriter(request, sink));
+        encoder.copy(rows.getFirst(), millis -> millis < nowMillis, (_, _) -> null, new PageWriter(request, sink));
         return new String(sink.toByteArray(), ISO_8859_1);
     }
 

@@ -3,7 +3,7 @@ package io.quorate.core.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.backup.Gaps;
-import io.quorate.core.commitlog.HandDisk;
+import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.standalone.Adoption;
 import io.quorate.core.store.HandStore;
@@ -61,11 +61,7 @@ class BackupStoryTest {
 
     private Node restored() {
         assertThat(outcomes).containsExactly(new OrderedStore.Outcome.Done());
-        backup.flush(_ -> {});
-        while (backup.step()) {}
-        Node node = new Node(new HandDisk(), backup.afterCrash(), new HandEnv(0), Node.CONFIG);
-        node.start().rest();
-        return node;
+        return Node.restored(backup, DataCommands.TYPES);
     }
 
     private static String ask(Node node, String request) {

@@ -2,6 +2,8 @@ package io.quorate.core.shard;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
+import io.quorate.core.command.Encodings;
+import io.quorate.core.command.ValueTypes;
 import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.command.table.Lateness;
 import io.quorate.core.commitlog.CommitLog;
@@ -77,6 +79,17 @@ public final class Node {
     }
 
     private Node(HandDisk disk, HandStore store, HandEnv env, ShardConfig config, Rules rules, Command... more) {
+        this(disk, store, env, config, rules, DataCommands.TYPES, more);
+    }
+
+    private Node(
+            HandDisk disk,
+            HandStore store,
+            HandEnv env,
+            ShardConfig config,
+            Rules rules,
+            ValueTypes types,
+            Command... more) {
         this.env = env;
         this.disk = disk;
         this.store = store;
@@ -85,7 +98,7 @@ public final class Node {
         } catch (DamagedLogException e) {
             throw new AssertionError(e);
         }
-        List<Command> commands = new ArrayList<>(DataCommands.all(LIMITS));
+        List<Command> commands = new ArrayList<>(DataCommands.all(LIMITS, new Encodings(), types));
         commands.add(Lateness.command(LIMITS));
         commands.addAll(List.of(more));
         shard = new Shard(
@@ -117,6 +130,22 @@ public final class Node {
 
     public static Node serving() {
         return serving(CONFIG);
+    }
+
+    /// A node that serves the rows of a backup.
+    public static Node restored(HandStore backup, ValueTypes types) {
+        backup.flush(_ -> {});
+        while (backup.step()) {}
+        return new Node(new HandDisk(), backup.afterCrash(), new HandEnv(0), CONFIG, Rules.ALL, types)
+                .start()
+                .rest();
+    }
+
+    /// Sends a request, and returns its reply.
+    public String ask(String line) {
+        Session session = connect().say(line);
+        rest();
+        return session.lastHeard();
     }
 
     /// The node after its process was killed, before the replay.

@@ -1,7 +1,7 @@
 /// Work on elements that the commands of several collection types share: building a result in pieces, blocking, cursors
 /// and random picks. Begin at [Building].
 ///
-/// May use `collection`, `command`, `command.number`, `rdb`, `rule`, `store`.
+/// May use `collection`, `command`, `command.number`, `rule`, `store`.
 @NullMarked
 package io.quorate.core.command.element;
 

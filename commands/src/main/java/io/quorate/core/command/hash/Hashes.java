@@ -12,7 +12,6 @@ import static io.quorate.core.command.KeyRange.Use.RW;
 import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
 import io.quorate.core.collection.Members;
-import io.quorate.core.collection.Shape;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
@@ -20,11 +19,9 @@ import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.element.DumpedElements;
 import io.quorate.core.command.element.ElementCursor;
 import io.quorate.core.command.element.PickedMembers;
 import io.quorate.core.command.number.ExtendedFloat;
-import io.quorate.core.rdb.Elements;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import java.util.ArrayList;
@@ -35,16 +32,6 @@ import org.jspecify.annotations.Nullable;
 /// Hashes: fields with values under one key.
 public final class Hashes {
     private static final String SIZE = "O(N) where N is the size of the hash";
-
-    /// Builds a hash in pieces.
-    public static final Shape<DumpedElements.Field> SHAPE = (transaction, key, made, more) -> {
-        var fields = new Members(transaction, key, Head.HASH, made);
-        for (DumpedElements.Field field : more) {
-            fields.add(field.name(), field.value());
-            if (field.deadlineMillis() != Elements.NEVER) fields.addDeadline(field.name(), field.deadlineMillis());
-        }
-        return fields.head();
-    };
 
     private Hashes() {}
 

@@ -8,25 +8,17 @@ import static io.quorate.core.command.KeyRange.Use.OW;
 import static io.quorate.core.command.KeyRange.Use.RO;
 import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
-import io.quorate.core.collection.Filling;
 import io.quorate.core.collection.Making;
-import io.quorate.core.collection.Members;
-import io.quorate.core.collection.Ranking;
-import io.quorate.core.collection.Scored;
-import io.quorate.core.collection.Sequence;
-import io.quorate.core.collection.StreamEntries;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.ValueType;
+import io.quorate.core.command.ValueTypes;
 import io.quorate.core.command.element.Building;
-import io.quorate.core.command.element.DumpedElements;
 import io.quorate.core.command.expiry.Deadlines;
-import io.quorate.core.command.hash.Hashes;
-import io.quorate.core.command.set.Sets;
-import io.quorate.core.command.stream.StreamDumps;
 import io.quorate.core.rdb.Dump;
 import io.quorate.core.rdb.DumpWriter;
 import io.quorate.core.rdb.Form;
@@ -36,14 +28,12 @@ import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.MalformedException;
 import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// `DUMP` and `RESTORE`: values in Redis's own serialized form.
 public final class Dumps {
     private Dumps() {}
 
-    public static List<Command> commands(CommandLimits limits) {
+    public static List<Command> commands(CommandLimits limits, ValueTypes types) {
         return List.of(
                 named("dump")
                         .arity(2)
@@ -54,7 +44,7 @@ public final class Dumps {
                         .summary("Serializes the value of a key for `RESTORE`, here or in Redis 7.")
                         .syntax("key")
                         .examples("%key")
-                        .does(Dumps::dump),
+                        .does(run -> dump(run, types)),
                 named("restore")
                         .arity(-4)
                         .flags(WRITE, DENYOOM)
@@ -66,7 +56,7 @@ public final class Dumps {
                                 + " idle time of the key, and `FREQ` its number of uses for eviction by LFU.")
                         .syntax("key ttl serialized-value [REPLACE] [ABSTTL] [IDLETIME seconds] [FREQ frequency]")
                         .examples("%string 0 %dump REPLACE", "%string %millis %dump")
-                        .does(new Restoring(limits)));
+                        .does(new Restoring(limits, types)));
     }
 
     private static Command.Declaration named(String name) {
@@ -75,80 +65,19 @@ public final class Dumps {
 
     // ---- DUMP ----
 
-    private static Reply dump(Execution execution) {
+    private static Reply dump(Execution execution, ValueTypes types) {
         Key key = execution.key(1);
         Head head = execution.read(key);
         if (head == null) return Reply.NULL;
-        DumpWriter writer = writer(execution.transaction(), key, head);
+        DumpWriter writer = types.of(head.type()).dump(execution.transaction(), key, head);
         if (writer == null) return Reply.NULL;
         ByteSink payload = writer.end();
         return new Reply.Bulk(payload.array(), 0, payload.size());
     }
 
-    /// The payload of a value; empty for a hash whose fields are all past their deadlines.
-    public static Optional<byte[]> payload(Transaction transaction, Key key, Head head) {
-        return Optional.ofNullable(writer(transaction, key, head))
-                .map(writer -> writer.end().toByteArray());
-    }
-
-    /// @return null for a hash whose fields are all past their deadlines
-    private static @Nullable DumpWriter writer(Transaction transaction, Key key, Head head) {
-        return switch (head.type()) {
-            case Head.HASH -> hash(new Members(transaction, key, Head.HASH, head));
-            case Head.SET -> members(Form.SET, new Members(transaction, key, Head.SET, head));
-            case Head.LIST -> list(new Sequence(transaction, key, head));
-            case Head.SORTED_SET -> sortedSet(new Ranking(transaction, key, head));
-            case Head.STREAM -> StreamDumps.writer(new StreamEntries(transaction, key, head));
-            default -> {
-                DumpWriter writer = DumpWriter.string(head.valueLength());
-                writer.put(head.row(), head.valueOffset(), head.valueLength());
-                yield writer;
-            }
-        };
-    }
-
-    private static @Nullable DumpWriter hash(Members hash) {
-        long firstMillis = hash.firstDeadlineMillis();
-        if (firstMillis == Head.NO_DEADLINE) return members(Form.HASH, hash);
-        List<Members.Member> fields = hash.all();
-        if (fields.isEmpty()) return null;
-        hash.require(fields.stream().map(Members.Member::name).toList());
-        DumpWriter writer = DumpWriter.hashWithTimes(fields.size(), firstMillis);
-        for (Members.Member field : fields) {
-            writer.putDeadline(hash.deadlineMillis(field.name()));
-            writer.put(field.name());
-            writer.put(field.value());
-        }
-        return writer;
-    }
-
-    private static DumpWriter members(Form form, Members members) {
-        DumpWriter writer = DumpWriter.collection(form, members.count());
-        for (Members.Member member : members.all()) {
-            writer.put(member.name());
-            if (form == Form.HASH) writer.put(member.value());
-        }
-        return writer;
-    }
-
-    private static DumpWriter list(Sequence sequence) {
-        DumpWriter writer = DumpWriter.collection(Form.LIST, sequence.count());
-        for (byte[] element : sequence.range(0, sequence.count())) writer.put(element);
-        return writer;
-    }
-
-    private static DumpWriter sortedSet(Ranking ranking) {
-        DumpWriter writer = DumpWriter.collection(Form.SORTED_SET, ranking.count());
-        for (Scored scored : ranking.range(0, ranking.count())) {
-            writer.put(scored.member());
-            writer.putScore(scored.score());
-        }
-        return writer;
-    }
-
     // ---- RESTORE ----
 
-    private record Restoring(CommandLimits limits) implements Command.Body {
+    private record Restoring(CommandLimits limits, ValueTypes types) implements Command.Body {
         @Override
         public Reply execute(Execution execution) {
             RestoreOptions options = RestoreOptions.of(execution);
@@ -160,13 +89,14 @@ public final class Dumps {
             long deadlineMillis = options.deadlineMillis(execution);
             byte[] payload = execution.argument(3);
             if (!Dump.isWhole(payload)) throw new Refusal("ERR DUMP payload version or checksum are wrong");
-            Checked checked = readable(payload);
+            Checked checked = readable(payload, types);
             Dump dump = checked.dump();
             if (Deadlines.hasCome(deadlineMillis, execution)) {
                 transaction.remove(key);
                 return Reply.OK;
             }
-            var plan = new Building.Plan(List.of(key), key, making(key, dump, deadlineMillis), (last, made) -> {
+            Making making = checked.type().restore(key, dump, deadlineMillis);
+            var plan = new Building.Plan(List.of(key), key, making, (last, made) -> {
                 if (made != null) last.put(key, made.withDeadline(deadlineMillis));
                 options.use().ifPresent(use -> last.keyUses().give(use));
                 return Reply.OK;
@@ -178,35 +108,21 @@ public final class Dumps {
         }
     }
 
-    private record Checked(Dump dump, Dump.Size size) {}
+    private record Checked(Dump dump, ValueType type, Dump.Size size) {}
 
-    /// Checks the whole payload before it is used: a refusal halfway would leave rows behind.
-    private static Checked readable(byte[] payload) {
-        String foreign = Dump.foreign(payload);
-        if (foreign != null) throw new Refusal("ERR Bad data format: " + foreign + ", which cannot be kept here");
+    private static Checked readable(byte[] payload, ValueTypes types) {
+        ValueType type = null;
         try {
             Dump dump = Dump.of(payload);
-            return new Checked(dump, dump.check());
+            type = types.named(dump.typeName());
+            if (type != null) return new Checked(dump, type, type.check(dump));
         } catch (MalformedException _) {
-            if (!Dump.isNewer(payload)) throw new Refusal("ERR Bad data format");
-            throw new Refusal("ERR Bad data format: written in RDB version " + Dump.version(payload)
-                    + ", in a format that is not known here");
+            // Refused below.
         }
-    }
-
-    private static Making making(Key key, Dump dump, long deadlineMillis) {
-        if (dump.form().kind() == Form.Kind.STREAM) return StreamDumps.making(key, dump.streamParts());
-        var elements = new DumpedElements(dump.elements());
-        return switch (dump.form().kind()) {
-            case STRING -> {
-                Head string = Head.string(dump.elements().next(), deadlineMillis);
-                yield (_, _) -> new Making.Progress(string, null);
-            }
-            case LIST -> Filling.of(key, Sequence.SHAPE, elements.walk(DumpedElements::next));
-            case SET -> Filling.of(key, Sets.SHAPE, elements.walk(DumpedElements::next));
-            case HASH -> Filling.of(key, Hashes.SHAPE, elements.walk(DumpedElements::nextField));
-            case SORTED_SET -> Filling.of(key, Ranking.SHAPE, elements.walk(DumpedElements::nextScored));
-            case STREAM -> throw new IllegalStateException("made above");
-        };
+        String foreign = type == null ? Dump.foreign(payload) : null;
+        if (foreign != null) throw new Refusal("ERR Bad data format: " + foreign + ", which cannot be kept here");
+        if (!Dump.isNewer(payload)) throw new Refusal("ERR Bad data format");
+        throw new Refusal("ERR Bad data format: written in RDB version " + Dump.version(payload)
+                + ", in a format that is not known here");
     }
 }

@@ -14,7 +14,6 @@ import static io.quorate.core.command.KeyRange.Use.RW;
 import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
 import io.quorate.core.collection.Blocks;
-import io.quorate.core.collection.Copying;
 import io.quorate.core.collection.Making;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
@@ -24,7 +23,7 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.TypeName;
+import io.quorate.core.command.ValueTypes;
 import io.quorate.core.command.element.Building;
 import io.quorate.core.command.scatter.KeysApart;
 import io.quorate.core.store.Head;
@@ -43,7 +42,7 @@ public final class Keys {
 
     private Keys() {}
 
-    public static List<Command> commands(CommandLimits limits) {
+    public static List<Command> commands(CommandLimits limits, ValueTypes types) {
         return List.of(
                 named("del")
                         .arity(-2)
@@ -100,7 +99,7 @@ public final class Keys {
                         .summary("Returns the type of a key's value; `none` if the key does not exist.")
                         .syntax("key")
                         .examples("%key")
-                        .does(Keys::type),
+                        .does(types),
                 named("rename")
                         .arity(3)
                         .flags(WRITE)
@@ -110,7 +109,7 @@ public final class Keys {
                         .syntax("key newkey")
                         .complexity(RENAME_COST)
                         .examples("%key %key")
-                        .does(new Renaming(limits, true)),
+                        .does(new Renaming(limits, types, true)),
                 named("renamenx")
                         .arity(3)
                         .flags(WRITE, FAST)
@@ -120,7 +119,7 @@ public final class Keys {
                         .syntax("key newkey")
                         .complexity(RENAME_COST)
                         .examples("%key %key")
-                        .does(new Renaming(limits, false)),
+                        .does(new Renaming(limits, types, false)),
                 named("copy")
                         .arity(-3)
                         .flags(WRITE, DENYOOM)
@@ -131,7 +130,7 @@ public final class Keys {
                         .summary("Copies the value and the TTL of a key to another key.")
                         .syntax("source destination [DB destination-db] [REPLACE]")
                         .examples("%key %key REPLACE", "%key %key", "%key %key DB %database REPLACE")
-                        .does(new CopyCommand(limits)),
+                        .does(new CopyCommand(limits, types)),
                 named("move")
                         .arity(3)
                         .flags(WRITE, FAST)
@@ -141,7 +140,7 @@ public final class Keys {
                                 + " there.")
                         .syntax("key db")
                         .examples("%key %database")
-                        .does(new Moving(limits)));
+                        .does(new Moving(limits, types)));
     }
 
     private static Command.Declaration named(String name) {
@@ -157,13 +156,8 @@ public final class Keys {
         return Reply.integer(count);
     }
 
-    private static Reply type(Execution execution) {
-        Head head = execution.readPrefix(execution.key(1));
-        return new Reply.Simple(head == null ? "none" : TypeName.of(head));
-    }
-
     /// `RENAME`, or `RENAMENX`, which does not overwrite.
-    private record Renaming(CommandLimits limits, boolean overwrites) implements Command.Body {
+    private record Renaming(CommandLimits limits, ValueTypes types, boolean overwrites) implements Command.Body {
         @Override
         public Reply execute(Execution execution) {
             Transaction transaction = execution.transaction();
@@ -186,11 +180,11 @@ public final class Keys {
             if (transaction.sharesRows(source, destination)
                     && !Building.fitsEvent(transaction, limits, List.of(source), destination))
                 return end.put(transaction, head);
-            return copy(execution, limits, this, head, destination, end);
+            return copy(execution, limits, types, this, head, destination, end);
         }
     }
 
-    private record Moving(CommandLimits limits) implements Command.Body {
+    private record Moving(CommandLimits limits, ValueTypes types) implements Command.Body {
         @Override
         public Reply execute(Execution execution) {
             Databases.refuseInClusterMode(execution.caller(), "MOVE is");
@@ -200,7 +194,7 @@ public final class Keys {
             requireOther(source, destination);
             Head head = transaction.head(source);
             if (head == null || transaction.exists(destination)) return Reply.ZERO;
-            return copy(execution, limits, this, head, destination, (last, made) -> {
+            return copy(execution, limits, types, this, head, destination, (last, made) -> {
                 last.remove(source);
                 if (made != null) last.put(destination, made);
                 return Reply.ONE;
@@ -208,7 +202,7 @@ public final class Keys {
         }
     }
 
-    private record CopyCommand(CommandLimits limits) implements Command.Body {
+    private record CopyCommand(CommandLimits limits, ValueTypes types) implements Command.Body {
         @Override
         public Reply execute(Execution execution) {
             boolean overwrites = false;
@@ -229,7 +223,7 @@ public final class Keys {
             requireOther(source, destination);
             Head head = execution.readHead(source);
             if (head == null || transaction.exists(destination) && !overwrites) return Reply.ZERO;
-            return copy(execution, limits, this, head, destination, (last, made) -> {
+            return copy(execution, limits, types, this, head, destination, (last, made) -> {
                 if (made != null) last.put(destination, made);
                 return Reply.ONE;
             });
@@ -246,6 +240,7 @@ public final class Keys {
     private static Reply copy(
             Execution execution,
             CommandLimits limits,
+            ValueTypes types,
             Command.Body body,
             Head head,
             Key destination,
@@ -254,7 +249,8 @@ public final class Keys {
         Transaction transaction = execution.transaction();
         // An event has a string only if that lies in one row.
         boolean isJoined = Building.fitsEvent(transaction, limits, List.of(source), destination);
-        Making copying = Copying.of(source, isJoined ? Blocks.whole(transaction, source, head) : head, destination);
+        Head copied = isJoined ? Blocks.whole(transaction, source, head) : head;
+        Making copying = types.of(head.type()).copy(source, copied, destination);
         var plan = new Building.Plan(List.of(source, destination), destination, copying, end);
         return Building.of(execution, limits, body, plan);
     }

@@ -9,17 +9,15 @@ import io.quorate.core.command.Encodings;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
-import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.ValueType;
+import io.quorate.core.command.ValueTypes;
 import io.quorate.core.store.Head;
 import java.util.ArrayList;
 import java.util.List;
 
 /// `OBJECT`: the internal encoding of a value.
 public final class ObjectCommand {
-    /// Longest string that Redis stores together with its header, bytes.
-    private static final int EMBEDDED_BYTES_MAX = 44;
-
     private static final List<String> HELP = List.of(
             "OBJECT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
             "ENCODING <key>",
@@ -35,7 +33,7 @@ public final class ObjectCommand {
 
     private ObjectCommand() {}
 
-    public static Command command(Encodings encodings) {
+    public static Command command(Encodings encodings, ValueTypes types) {
         return Command.named("object")
                 .arity(-2)
                 .group("generic")
@@ -46,7 +44,7 @@ public final class ObjectCommand {
                         "encoding",
                         "2.2.3",
                         "Returns the encoding that Redis would use for the value.",
-                        (run, head) -> encoding(run, head, encodings)))
+                        (run, head) -> encoding(run, head, encodings, types)))
                 .subcommand(
                         asking("freq", "4.0.0", "Refused: access frequencies are not tracked.", (_, _) -> frequency()))
                 .subcommand(asking(
@@ -88,17 +86,9 @@ public final class ObjectCommand {
                 });
     }
 
-    /// The encoding that Redis would report. Quorate itself stores strings as they are, and collections in its own
-    /// formats.
-    private static Reply encoding(Execution execution, Head head, Encodings encodings) {
-        if (head.type() == Head.STRING) return ofString(head);
-        return Reply.bulk(encodings.of(execution, execution.key(2), head));
-    }
-
-    private static Reply ofString(Head head) {
-        if (head.generation() != Head.NO_GENERATION) return Reply.bulk("raw");
-        if (Numbers.isInteger(head.row(), head.valueOffset(), head.row().length)) return Reply.bulk("int");
-        return Reply.bulk(head.valueLength() <= EMBEDDED_BYTES_MAX ? "embstr" : "raw");
+    private static Reply encoding(Execution execution, Head head, Encodings encodings, ValueTypes types) {
+        ValueType type = types.of(head.type());
+        return Reply.bulk(type.encoding(execution.transaction(), execution.key(2), head, encodings.bounds()));
     }
 
     private static Reply frequency() {

@@ -3,7 +3,6 @@ package io.quorate.core.command.keyspace;
 import static io.quorate.core.command.Command.Flag.FAST;
 import static io.quorate.core.command.Command.Flag.WRITE;
 
-import io.quorate.core.collection.Copying;
 import io.quorate.core.collection.Making;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
@@ -13,6 +12,7 @@ import io.quorate.core.command.Glob;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.ValueTypes;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.NotResidentException;
@@ -40,12 +40,14 @@ public final class DatabaseSwap implements Command.Body {
             Key source, Key destination, @Nullable Head head) {}
 
     private final CommandLimits limits;
+    private final ValueTypes types;
 
-    private DatabaseSwap(CommandLimits limits) {
+    private DatabaseSwap(CommandLimits limits, ValueTypes types) {
         this.limits = limits;
+        this.types = types;
     }
 
-    public static Command command(CommandLimits limits) {
+    public static Command command(CommandLimits limits, ValueTypes types) {
         return Command.named("swapdb")
                 .group("server")
                 .since("4.0.0")
@@ -58,7 +60,7 @@ public final class DatabaseSwap implements Command.Body {
                 .syntax("index1 index2")
                 .examples("%database %database")
                 .reach(_ -> Reach.WRITES_ALL)
-                .does(new DatabaseSwap(limits));
+                .does(new DatabaseSwap(limits, types));
     }
 
     @Override
@@ -83,7 +85,7 @@ public final class DatabaseSwap implements Command.Body {
         throw new Refusal(error);
     }
 
-    private static void swap(Transaction transaction, int one, int other) {
+    private void swap(Transaction transaction, int one, int other) {
         if (transaction.keyCount(one) + transaction.keyCount(other) > ROWS_MAX) throw tooLarge();
         List<Key> keys = new ArrayList<>(keysOf(transaction, one));
         keys.addAll(keysOf(transaction, other));
@@ -105,7 +107,7 @@ public final class DatabaseSwap implements Command.Body {
     /// Copies the elements of all collections. The rows that are missing in memory are fetched together.
     ///
     /// @param sum of the numbers of both databases
-    private static List<Copy> copies(Transaction transaction, List<Key> keys, int sum) {
+    private List<Copy> copies(Transaction transaction, List<Key> keys, int sum) {
         List<Copy> copies = new ArrayList<>(keys.size());
         List<RowKey> rows = new ArrayList<>();
         List<Scan> scans = new ArrayList<>();
@@ -124,8 +126,8 @@ public final class DatabaseSwap implements Command.Body {
         return copies;
     }
 
-    private static @Nullable Head copied(Transaction transaction, Key source, Head head, Key destination) {
-        Making rest = Copying.of(source, head, destination);
+    private @Nullable Head copied(Transaction transaction, Key source, Head head, Key destination) {
+        Making rest = types.of(head.type()).copy(source, head, destination);
         while (true) {
             Making.Progress progress = rest.next(transaction, ROWS_MAX);
             if (transaction.writeCount() > ROWS_MAX) throw tooLarge();

@@ -2,7 +2,7 @@ package io.quorate.core.command.keyspace;
 
 import io.quorate.core.command.Course;
 import io.quorate.core.command.Glob;
-import io.quorate.core.command.TypeName;
+import io.quorate.core.command.ValueTypes;
 import io.quorate.core.command.scatter.ScanPart;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
@@ -41,13 +41,12 @@ public record HeadFilter(Glob glob, int type, int keptCountMax) implements Scan.
     }
 
     /// The `SCAN` that has another node look for these keys. Parameters as of [ScanPart#of(int, long, int, byte[])].
-    public Course.Part scanOf(int partition, long from, int count) {
+    public Course.Part scanOf(int partition, long from, int count, ValueTypes types) {
         Course.Part part = ScanPart.of(partition, from, count, glob.pattern());
         if (type == ANY_TYPE) return part;
         byte[][] request = Arrays.copyOf(part.request(), part.request().length + 2);
         request[request.length - 2] = "TYPE".getBytes(StandardCharsets.US_ASCII);
-        request[request.length - 1] =
-                (type == NO_TYPE ? "none" : TypeName.of(type)).getBytes(StandardCharsets.US_ASCII);
+        request[request.length - 1] = types.nameOf(type).getBytes(StandardCharsets.US_ASCII);
         return new Course.Part(partition, request);
     }
 

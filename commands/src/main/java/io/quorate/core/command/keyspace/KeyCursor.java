@@ -3,6 +3,7 @@ package io.quorate.core.command.keyspace;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.ValueTypes;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.Scan;
@@ -22,9 +23,9 @@ final class KeyCursor {
 
     private KeyCursor() {}
 
-    static Reply scan(Execution execution) {
+    static Reply scan(Execution execution, ValueTypes types) {
         boolean isExact = isExact(execution);
-        ScanRequest request = ScanRequest.of(execution, isExact);
+        ScanRequest request = ScanRequest.of(execution, isExact, types);
         if (request.from() >= Key.PLACES) return reply(0, List.of(), execution);
         return page(execution, request.from(), request.count(), request.filter());
     }

@@ -12,6 +12,7 @@ import io.quorate.core.command.Glob;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.ValueTypes;
 import io.quorate.core.command.scatter.EachPartition;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.Scan;
@@ -30,7 +31,7 @@ public final class Keyspace {
         return command.isAboutAllKeys() && SPANNING.contains(command.name());
     }
 
-    public static List<Command> commands(CommandLimits limits) {
+    public static List<Command> commands(CommandLimits limits, ValueTypes types) {
         return List.of(
                 named("dbsize", "server")
                         .arity(1)
@@ -62,7 +63,7 @@ public final class Keyspace {
                         .syntax("cursor [MATCH pattern] [COUNT count] [TYPE type]")
                         .examples("0 MATCH %pattern COUNT 1000", "0 MATCH %pattern COUNT 1000 TYPE string")
                         .reach(ScanRequest::reachOf)
-                        .does(KeyCursor::scan),
+                        .does(run -> KeyCursor.scan(run, types)),
                 named("randomkey", "generic")
                         .arity(1)
                         .flags(READONLY)

@@ -5,7 +5,9 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.Glob;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
-import io.quorate.core.command.TypeName;
+import io.quorate.core.command.ValueType;
+import io.quorate.core.command.ValueTypes;
+import java.nio.charset.StandardCharsets;
 
 /// The arguments of a `SCAN`.
 ///
@@ -26,7 +28,7 @@ public record ScanRequest(long from, int count, HeadFilter filter) {
     ///
     /// @param isExact whether the cursor is a place, as nodes send it to each other
     /// @throws Refusal if they are invalid
-    public static ScanRequest of(Execution execution, boolean isExact) {
+    public static ScanRequest of(Execution execution, boolean isExact, ValueTypes types) {
         byte[] cursor = execution.argument(1);
         long from = isExact ? ScanCursor.exactPlaceOf(cursor) : ScanCursor.placeOf(cursor);
         long count = KeyCursor.COUNT_DEFAULT;
@@ -40,7 +42,8 @@ public record ScanRequest(long from, int count, HeadFilter filter) {
             } else if (execution.says(place, "MATCH")) {
                 glob = new Glob(execution.argument(place + 1));
             } else if (execution.says(place, "TYPE")) {
-                type = TypeName.parse(execution, place + 1).orElse(HeadFilter.NO_TYPE);
+                ValueType named = types.named(new String(execution.argument(place + 1), StandardCharsets.ISO_8859_1));
+                type = named == null ? HeadFilter.NO_TYPE : named.code();
             } else {
                 throw new Refusal(Errors.unknownScanOption(execution.argument(place)));
             }

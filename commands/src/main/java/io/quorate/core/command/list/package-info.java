@@ -1,6 +1,6 @@
 /// Commands on lists. Begin at [Lists].
 ///
-/// May use `collection`, `command`, `command.element`, `store`.
+/// May use `collection`, `command`, `command.element`, `rdb`, `store`, `wire`.
 @NullMarked
 package io.quorate.core.command.list;
 

@@ -1,6 +1,6 @@
 /// Commands on sorted sets. Begin at [SortedSets].
 ///
-/// May use `collection`, `command`, `command.element`, `command.number`, `store`.
+/// May use `collection`, `command`, `command.element`, `command.number`, `rdb`, `store`, `wire`.
 @NullMarked
 package io.quorate.core.command.zset;
 

@@ -2,6 +2,7 @@ package io.quorate.core.shard.coordinator;
 
 import io.quorate.core.command.Course;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.command.keyspace.HeadFilter;
 import io.quorate.core.command.scatter.ScanPart;
 import io.quorate.core.command.scatter.Sums;
@@ -52,7 +53,8 @@ record LeaderlessKeys(RemoteLeaders leaders, Connection client) {
 
     private static Course.Part partOf(Listing.Step step) {
         Scan scan = step.scan();
-        return ((HeadFilter) scan.filter()).scanOf(step.partition(), Key.placeOf(scan.from()), scan.rowCountMax());
+        return ((HeadFilter) scan.filter())
+                .scanOf(step.partition(), Key.placeOf(scan.from()), scan.rowCountMax(), DataCommands.TYPES);
     }
 
     private static Page pageOf(Reply reply) {

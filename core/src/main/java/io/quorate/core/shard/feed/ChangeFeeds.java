@@ -1,6 +1,7 @@
 package io.quorate.core.shard.feed;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.ValueTypes;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.PeerChannel;
 import io.quorate.core.rpc.PeerService;
@@ -35,6 +36,7 @@ public final class ChangeFeeds {
     }
 
     private final ShardContext shard;
+    private final ValueTypes types;
     private final long readBytesMax;
     private final FeedNetwork network;
     private final LedFeeds led;
@@ -43,14 +45,15 @@ public final class ChangeFeeds {
     private final Readers readers;
     private @Nullable Recorder recorder;
 
-    public ChangeFeeds(ShardContext shard, PartitionContext storage, Rights rights) {
+    public ChangeFeeds(ShardContext shard, PartitionContext storage, ValueTypes types, Rights rights) {
         this.shard = shard;
+        this.types = types;
         readBytesMax = storage.memory().readBytesMax();
         network = new FeedNetwork(shard.env(), this::receive);
         led = new LedFeeds(shard, storage, network);
         pages = new Pages(shard, network, readBytesMax);
         budgets = new Budgets(shard, network, led);
-        readers = new Readers(shard, network, rights);
+        readers = new Readers(shard, network, types, rights);
         storage.keyEvents().recordWith(this::recorder);
     }
 
@@ -72,7 +75,7 @@ public final class ChangeFeeds {
     private @Nullable Recorder recorder() {
         FeedMap map = shard.partitions().feeds();
         if (map.digest() == 0) return null;
-        if (recorder == null || !recorder.map.equals(map)) recorder = new Recorder(map, readBytesMax);
+        if (recorder == null || !recorder.map.equals(map)) recorder = new Recorder(map, types, readBytesMax);
         return recorder;
     }
 

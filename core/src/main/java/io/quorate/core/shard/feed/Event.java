@@ -13,8 +13,7 @@ import java.util.List;
 ///
 ///     | kind u8 | slot u16 | key sized | database u8 | rest |
 ///     rest of a key:    | type u8 | deadline varint | parts | removed | end |
-///     end of a stream:  | first id sized, if there is one |
-///     end of a hash:    | deadlines of fields, if there are any |
+///     end:              | as the type chooses, in a patch | deadlines of fields, if there are any |
 ///     rest of a flush:  | scope |
 ///
 /// The three lists are `| count varint | sized ... |`, and have the parts that [Contents] describes.
@@ -56,25 +55,17 @@ record Event(Place place, byte[] value) {
 
     /// @param head the key's new one, or the former one if the key is deleted
     /// @param bytes those of the three lists, roughly
-    static byte[] of(
-            Kind kind,
-            Key key,
-            Head head,
-            List<byte[]> parts,
-            List<byte[]> removed,
-            List<byte[]> deadlines,
-            int bytes) {
-        ByteSink sink =
-                begin(kind, key.slot(), key.bytes(), key.database(), bytes + 2 * (parts.size() + removed.size()));
+    static byte[] of(Kind kind, Key key, Head head, Contents contents, List<byte[]> deadlines, int bytes) {
+        int partCount = contents.assigned().size() + contents.removed().size();
+        ByteSink sink = begin(kind, key.slot(), key.bytes(), key.database(), bytes + 2 * partCount);
         sink.putByte(head.type());
         boolean exists = kind == Kind.PUT || kind == Kind.PATCH || kind == Kind.CHANGED;
         sink.putVarint(exists && head.expires() ? head.deadlineMillis() : 0);
-        put(parts, sink);
-        put(removed, sink);
+        put(contents.assigned(), sink);
+        put(contents.removed(), sink);
+        sink.putBytes(contents.end());
         // Last, so that a node of an earlier release reads the event without them.
         if (!deadlines.isEmpty()) put(deadlines, sink);
-        if (kind == Kind.PATCH && head.type() == Head.STREAM)
-            Contents.firstOf(head).ifPresent(first -> sink.putText(first.toString()));
         return sink.toByteArray();
     }
 

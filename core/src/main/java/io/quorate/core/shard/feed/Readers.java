@@ -6,6 +6,7 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.ValueTypes;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.slots.FeedMap;
@@ -31,6 +32,7 @@ final class Readers implements Audience.Ends {
 
     private final ShardContext shard;
     private final FeedNetwork network;
+    private final ValueTypes types;
     private final ChangeFeeds.Rights rights;
     private final Command command;
     private final Map<Connection, Reader> byConnection = new LinkedHashMap<>();
@@ -41,9 +43,10 @@ final class Readers implements Audience.Ends {
     private final SortedMap<Integer, Delay> delays = new TreeMap<>();
     private final Map<Long, Reading> questions = new LinkedHashMap<>();
 
-    Readers(ShardContext shard, FeedNetwork network, ChangeFeeds.Rights rights) {
+    Readers(ShardContext shard, FeedNetwork network, ValueTypes types, ChangeFeeds.Rights rights) {
         this.shard = shard;
         this.network = network;
+        this.types = types;
         this.rights = rights;
         command = Command.named("changes")
                 .arity(-3)
@@ -146,7 +149,7 @@ final class Readers implements Audience.Ends {
         if (!batch.events().isEmpty())
             noteDelay(reader.site.number(), batch.events().getFirst());
         if (byConnection.remove(reader.connection, reader))
-            reader.reply.complete(() -> Replies.of(reader.site, reader.query.selection(), batch));
+            reader.reply.complete(() -> Replies.of(reader.site, reader.query.selection(), batch, types));
     }
 
     private void noteDelay(int feed, Event first) {

@@ -1,6 +1,8 @@
 package io.quorate.core.shard.feed;
 
 import io.quorate.core.collection.Contents;
+import io.quorate.core.command.ValueType;
+import io.quorate.core.command.ValueTypes;
 import io.quorate.core.partition.KeyScope;
 import io.quorate.core.shard.slots.FeedMap;
 import io.quorate.core.shard.slots.FeedMap.Site;
@@ -14,6 +16,7 @@ import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.wire.ByteSink;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -34,11 +37,13 @@ final class Recorder implements FeedNotes.Recorder {
     private static final int DATABASE_SHIFT = 40;
 
     final FeedMap map;
+    private final ValueTypes types;
     private final long valueBytesMax;
 
     /// @param readBytesMax a page of events must fit into that
-    Recorder(FeedMap map, long readBytesMax) {
+    Recorder(FeedMap map, ValueTypes types, long readBytesMax) {
         this.map = map;
+        this.types = types;
         valueBytesMax = Math.min(VALUE_BYTES_MAX, readBytesMax / 4);
     }
 
@@ -127,41 +132,35 @@ final class Recorder implements FeedNotes.Recorder {
     }
 
     /// @return null for a key that the transaction has both created and deleted
-    private static byte @Nullable [] eventOf(Transaction transaction, FeedNotes.Note note, long bytesMax) {
+    private byte @Nullable [] eventOf(Transaction transaction, FeedNotes.Note note, long bytesMax) {
         Key key = note.key();
         Head head = transaction.writtenHead(key);
         Head former = note.former();
         if (head == null) return former == null ? null : bare(deletion(note.cause()), key, former);
+        ValueType type = types.of(head.type());
         if (head.generation() == Head.NO_GENERATION) {
-            return head.valueLength() > bytesMax
-                    ? bare(Event.Kind.CHANGED, key, head)
-                    : Event.of(
-                            Event.Kind.PUT,
-                            key,
-                            head,
-                            Contents.inHead(head),
-                            List.of(),
-                            Contents.deadlinesInHead(head),
-                            head.valueLength());
+            if (head.valueLength() > bytesMax) return bare(Event.Kind.CHANGED, key, head);
+            Contents value = Contents.of(type.parts(head));
+            return Event.of(Event.Kind.PUT, key, head, value, Contents.deadlinesInHead(head), head.valueLength());
         }
 
         RowKey buried = key.buried(head.generation());
         boolean isWhole = transaction.isOfOwnGeneration(Key.generationRow(buried));
-        boolean isPatch = former != null && former.generation() == head.generation() && head.type() != Head.LIST;
-        if (head.type() == Head.STRING || !isWhole && !isPatch) return bare(Event.Kind.CHANGED, key, head);
-        List<byte[]> assigned = new ArrayList<>();
-        List<byte[]> removed = new ArrayList<>();
-        List<byte[]> deadlines = new ArrayList<>(0);
+        boolean isPatch = former != null && former.generation() == head.generation();
+        List<Contents.Row> rows = new ArrayList<>();
         transaction.forEachChange(buried, change -> {
-            if (isWhole && change instanceof WriteSet.Change.Delete) return;
-            Contents.add(head, change, assigned, removed);
-            Contents.addDeadline(head, change, deadlines);
+            byte[] row = change.key().bytes();
+            byte[] value = change instanceof WriteSet.Change.Delete ? null : change.newValue();
+            if (value != null || !isWhole)
+                rows.add(new Contents.Row(Arrays.copyOfRange(row, Key.ELEMENT_PREFIX, row.length), value));
         });
-        long bytes = bytesOf(assigned) + bytesOf(removed) + bytesOf(deadlines);
+        Contents contents = isWhole || isPatch ? type.changes(head, rows, isWhole) : null;
+        if (contents == null) return bare(Event.Kind.CHANGED, key, head);
+        List<byte[]> deadlines = Contents.deadlinesIn(head, rows);
+        long bytes = bytesOf(contents.assigned()) + bytesOf(contents.removed()) + bytesOf(deadlines);
         return bytes > bytesMax
                 ? bare(Event.Kind.CHANGED, key, head)
-                : Event.of(isWhole ? Event.Kind.PUT : Event.Kind.PATCH, key, head, assigned, removed, deadlines, (int)
-                        bytes);
+                : Event.of(isWhole ? Event.Kind.PUT : Event.Kind.PATCH, key, head, contents, deadlines, (int) bytes);
     }
 
     private static long bytesOf(List<byte[]> parts) {
@@ -179,6 +178,6 @@ final class Recorder implements FeedNotes.Recorder {
     }
 
     private static byte[] bare(Event.Kind kind, Key key, Head head) {
-        return Event.of(kind, key, head, List.of(), List.of(), List.of(), 0);
+        return Event.of(kind, key, head, Contents.of(List.of()), List.of(), 0);
     }
 }

@@ -1,13 +1,11 @@
 package io.quorate.core.shard.feed;
 
-import io.quorate.core.collection.Contents;
-import io.quorate.core.collection.StreamEntry;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.TypeName;
+import io.quorate.core.command.ValueType;
+import io.quorate.core.command.ValueTypes;
 import io.quorate.core.partition.KeyScope;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.shard.slots.FeedMap.Site;
-import io.quorate.core.store.Head;
 import io.quorate.core.time.HybridTime;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
@@ -26,16 +24,15 @@ final class Replies {
     private static final Reply TYPE = Reply.bulk("type");
     private static final Reply DEADLINE = Reply.bulk("deadline");
     private static final Reply VALUE = Reply.bulk("value");
-    private static final Reply REMOVED = Reply.bulk("removed");
     private static final List<Reply> KINDS = Stream.of(Event.Kind.values())
             .map(kind -> Reply.bulk(kind.name().toLowerCase(Locale.ROOT)))
             .toList();
 
     private Replies() {}
 
-    static Reply of(Site site, Selection selection, Batch batch) {
+    static Reply of(Site site, Selection selection, Batch batch, ValueTypes types) {
         List<Reply> events = new ArrayList<>(batch.events().size());
-        for (Event event : batch.events()) events.add(of(event, selection));
+        for (Event event : batch.events()) events.add(of(event, selection, types));
         return Reply.array(List.of(
                 Reply.bulk(Cursor.of(site, batch.next()).text()),
                 stamp(Math.max(0, batch.next().stamp() - 1)),
@@ -47,7 +44,7 @@ final class Replies {
         return Reply.bulk(HybridTime.eraMillis(time) + "-" + HybridTime.counter(time));
     }
 
-    private static Reply of(Event event, Selection selection) {
+    private static Reply of(Event event, Selection selection, ValueTypes types) {
         Event.Kind kind = Event.kindOf(event.value());
         ByteSource source = Event.atKey(event.value());
         Reply key = bulk(event.value(), source);
@@ -60,25 +57,16 @@ final class Replies {
             addScope(selection.narrowed(KeyScope.decode(source)).orElseThrow(), selection, fields);
             return new Reply.Pairs(fields);
         }
-        int type = source.getByte();
+        ValueType type = types.of(source.getByte());
         long deadline = source.getVarint();
-        Collections.addAll(fields, KEY, key, TYPE, Reply.bulk(TypeName.of(type)));
+        Collections.addAll(fields, KEY, key, TYPE, Reply.bulk(type.name()));
         Collections.addAll(fields, DEADLINE, deadline == 0 ? Reply.NULL : Reply.integer(deadline));
         if (kind != Event.Kind.PUT && kind != Event.Kind.PATCH) return new Reply.Pairs(fields);
-        Collections.addAll(fields, VALUE, value(type, event.value(), source));
-
-        List<Reply> removed = new ArrayList<>();
-        for (int left = source.getCount(1); left > 0; left--)
-            removed.add(
-                    type == Head.STREAM
-                            ? Reply.bulk(Contents.idOf(source.getSized()).toString())
-                            : bulk(event.value(), source));
-        if (kind == Event.Kind.PATCH) Collections.addAll(fields, REMOVED, Reply.array(removed));
-        if (type == Head.HASH && source.remaining() > 0)
+        Collections.addAll(fields, VALUE, type.value(parts(event.value(), source)));
+        List<Reply> removed = parts(event.value(), source);
+        if (kind == Event.Kind.PATCH) fields.addAll(type.patch(removed, source));
+        if (source.remaining() > 0)
             Collections.addAll(fields, Reply.bulk("field-deadlines"), deadlines(event.value(), source));
-        if (kind == Event.Kind.PATCH && type == Head.STREAM)
-            Collections.addAll(
-                    fields, Reply.bulk("first-id"), source.remaining() == 0 ? Reply.NULL : bulk(event.value(), source));
         return new Reply.Pairs(fields);
     }
 
@@ -89,16 +77,11 @@ final class Replies {
         return new Reply.Bulk(event, source.position() - length, length);
     }
 
-    private static Reply value(int type, byte[] event, ByteSource source) {
+    private static List<Reply> parts(byte[] event, ByteSource source) {
         int count = source.getCount(1);
-        if (type == Head.STRING) return bulk(event, source);
         List<Reply> parts = new ArrayList<>(count);
-        for (int i = 0; i < count; i += type == Head.STREAM ? 2 : 1) {
-            if (type == Head.STREAM) parts.add(entry(Contents.entryOf(source.getSized(), source.getSized())));
-            else if (type == Head.SORTED_SET && i % 2 == 1) parts.add(score(source.getSized()));
-            else parts.add(bulk(event, source));
-        }
-        return type == Head.HASH || type == Head.SORTED_SET ? new Reply.Pairs(parts) : Reply.array(parts);
+        for (; count > 0; count--) parts.add(bulk(event, source));
+        return parts;
     }
 
     private static Reply deadlines(byte[] event, ByteSource source) {
@@ -109,14 +92,6 @@ final class Replies {
             parts.add(millis.length == 0 ? Reply.NULL : Reply.integer(new ByteSource(millis).getLong()));
         }
         return new Reply.Pairs(parts);
-    }
-
-    private static Reply score(byte[] bits) {
-        return new Reply.Real(Double.longBitsToDouble(new ByteSource(bits).getLong()));
-    }
-
-    private static Reply entry(StreamEntry entry) {
-        return Reply.array(List.of(Reply.bulk(entry.id().toString()), Reply.bulks(entry.fields())));
     }
 
     private static void addScope(KeyScope scope, Selection selection, List<Reply> fields) {

@@ -1,5 +1,7 @@
 package io.quorate.sim.cluster.harness;
 
+import io.quorate.core.command.ValueTypes;
+import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.commitlog.DamagedLogException;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
@@ -122,6 +124,7 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
     private final Scenario<P> scenario;
     private final Nemesis<P> nemesis;
     private boolean isOpen = true;
+    private ValueTypes types = DataCommands.TYPES;
 
     private boolean isCalm;
     private boolean isPowerLost;
@@ -355,6 +358,16 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
     @Override
     public boolean hasAmpleBuffers() {
         return hasAmpleBuffers;
+    }
+
+    /// Gives the nodes other types of values, before they start.
+    public void useTypes(ValueTypes others) {
+        types = others;
+    }
+
+    @Override
+    public ValueTypes types() {
+        return types;
     }
 
     public long seed() {

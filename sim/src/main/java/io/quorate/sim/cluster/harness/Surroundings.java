@@ -1,5 +1,7 @@
 package io.quorate.sim.cluster.harness;
 
+import io.quorate.core.command.ValueTypes;
+import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
@@ -33,6 +35,11 @@ public interface Surroundings {
     /// The number of shards of a process that starts now.
     default int shardCount() {
         return 1;
+    }
+
+    /// The types of values that the nodes have.
+    default ValueTypes types() {
+        return DataCommands.TYPES;
     }
 
     /// True while the storm lasts.

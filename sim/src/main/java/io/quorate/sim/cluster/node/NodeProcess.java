@@ -2,6 +2,7 @@ package io.quorate.sim.cluster.node;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
+import io.quorate.core.command.Encodings;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.command.table.TableCommands;
@@ -129,7 +130,8 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
         ClusterUsers.Host users = files.users();
         NodeServices services = new SimScripts(life(), plain.aside())
                 .services(files, () -> users.present().accounts(), settings.rules());
-        List<Command> commands = new ArrayList<>(DataCommands.all(LIMITS));
+        List<Command> commands = new ArrayList<>(
+                DataCommands.all(LIMITS, new Encodings(), env.around().types()));
         commands.addAll(new TableCommands(() -> shards.get(number).node().tables()).commands());
         commands.add(publishing(services.exchange()));
         Machine.Drive drive = machine.drive(number);
