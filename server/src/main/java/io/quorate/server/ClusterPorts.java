@@ -52,9 +52,10 @@ import org.jspecify.annotations.Nullable;
 /// The parts of a cluster's node outside its shard: the port for other nodes, and the file that names its cluster.
 /// Also used while the node is still joining.
 final class ClusterPorts {
-    private static final String OUTDATED = "the cluster is below the feature level of commit 813bea84, and is being raised."
-            + " If this lasts, run this release on a majority of the nodes and on all that are up. Or go back to 813bea84,"
-            + " and run `quorate upgrade finish` there first";
+    private static final String OUTDATED =
+            "the cluster is below the feature level of commit 813bea84, and is being raised."
+                    + " If this lasts, run this release on a majority of the nodes and on all that are up. Or go back to 813bea84,"
+                    + " and run `quorate upgrade finish` there first";
 
     /// Most processors with which the connections to other nodes share the shard's thread.
     private static final int SHARED_PROCESSORS_MAX = 2;

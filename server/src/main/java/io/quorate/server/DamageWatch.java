@@ -89,7 +89,7 @@ final class DamageWatch {
     /// @return true if the cluster lets the node give up its folder
     boolean look(ClusterNode node) {
         Metadata metadata = node.node().metadata();
-        if ( !metadata.members().isPresent(node.self())) return false;
+        if (!metadata.members().isPresent(node.self())) return false;
         SortedMap<NodeId, Endpoint> addresses = new TreeMap<>();
         for (Member member : metadata.members().takingPart()) {
             if (member.isDead() || member.id().equals(node.self())) continue;

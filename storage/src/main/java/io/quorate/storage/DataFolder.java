@@ -253,7 +253,7 @@ public final class DataFolder implements AutoCloseable {
     /// @throws UnusableStoreException if the files of a shard that the node needs are missing
     public void requireShards() throws IOException, UnusableStoreException {
         List<Path> parts = new ArrayList<>();
-if (requireKnownFormat() >= SHARDS_VERSION) parts.add(folder.resolve(SHARD_COUNT));
+        if (requireKnownFormat() >= SHARDS_VERSION) parts.add(folder.resolve(SHARD_COUNT));
         for (int shard = shardCount() - 1; shard > 0; shard--)
             parts.addAll(List.of(log(shard), rows(shard), rows(shard).resolve(SHARD_MARK)));
         for (Path part : parts) {
@@ -295,7 +295,8 @@ if (requireKnownFormat() >= SHARDS_VERSION) parts.add(folder.resolve(SHARD_COUNT
             for (Path path : paths) names.add(path.getFileName().toString());
         }
         if (names.contains(FORMAT)) return;
-        names.removeAll(List.of(FolderLock.NAME, NEW_FORMAT, SHARD_COUNT, SHARD_COUNT + ".new")); // left by a first start that crashed
+        names.removeAll(List.of(
+                FolderLock.NAME, NEW_FORMAT, SHARD_COUNT, SHARD_COUNT + ".new")); // left by a first start that crashed
         names.remove("lost+found"); // the root of a file system
         names.removeIf(name -> name.startsWith(NativeFolder.PREFIX));
         if (names.isEmpty()) return;
@@ -326,7 +327,7 @@ if (requireKnownFormat() >= SHARDS_VERSION) parts.add(folder.resolve(SHARD_COUNT
     }
 
     private int requireKnownFormat() throws IOException, UnusableStoreException {
-String format = String.valueOf(format());
+        String format = String.valueOf(format());
         Path file = folder.resolve(FORMAT);
         int version;
         try {
@@ -344,8 +345,8 @@ String format = String.valueOf(format());
                     + OLDEST_VERSION + " to " + FORMAT_VERSION
                     + ": start the version of Quorate that wrote the folder"
                     + (version > FORMAT_VERSION ? ", or a later one" : ", or give another folder with --data"));
-}
-return version;
+        }
+        return version;
     }
 
     /// Writes the file FORMAT atomically: after a crash the folder must still be recognized as Quorate's.

@@ -10,7 +10,6 @@ import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Standing;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -137,7 +136,7 @@ public final class Survivor {
         afterStep.run();
         var founder = new ProcessId(new NodeId(random.nextLong(1, Long.MAX_VALUE)), 1);
         Metadata first = old.refounded(
-                clusterId, new Newcomer(founder, member.description().at(FeatureLevel.CURRENT)));
+                clusterId, new Newcomer(founder, member.description().current()));
         for (SurvivorRows each : shards.reversed()) {
             each.refound(inEra(first, time), founder.node());
             afterStep.run();

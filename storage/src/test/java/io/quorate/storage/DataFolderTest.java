@@ -1,7 +1,5 @@
 package io.quorate.storage;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DataFolderTest {
     @TempDir
@@ -46,7 +46,7 @@ class DataFolderTest {
     void aFirstStartThatWasCutDownIsNoObstacle() throws Exception {
         Files.writeString(temp.resolve("LOCK"), "123\n");
         Files.writeString(temp.resolve("FORMAT.new"), "quor");
-Files.writeString(temp.resolve("SHARDS"), "1\n");
+        Files.writeString(temp.resolve("SHARDS"), "1\n");
 
         DataFolder.open(temp).close();
 

@@ -1,28 +1,18 @@
 package io.quorate.cli.released;
 
-import io.quorate.core.control.Change;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.log.MessageCodec;
-import io.quorate.core.node.transport.ShardNumber;
-import io.quorate.core.wire.ByteSink;
-import java.lang.reflect.Constructor;
+import io.quorate.core.control.Change;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.net.URLClassLoader;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /// The last release must read the messages of the current one, and the other way round.
 ///
@@ -116,7 +106,7 @@ class ReleasedCodecsTest {
             assertThat(requestReadBy(old, requestReadBy(today, ofTheDefaultUser)))
                     .isEqualTo(ofTheDefaultUser);
             assertThat(requestReadBy(today, ofAlice)).isEqualTo(ofAlice);
-            assertThat(requestReadBy(old, ofAlice)).isEqualTo( ofAlice);
+            assertThat(requestReadBy(old, ofAlice)).isEqualTo(ofAlice);
         }
     }
 
@@ -153,7 +143,9 @@ class ReleasedCodecsTest {
         Class<?> sourceType = program.loadClass(SOURCE);
         Object source = sourceType.getConstructor(byte[].class).newInstance((Object) bytes);
         return call(
-                accessible(program.loadClass(CORE + codec.name()).getDeclaredMethod("decode", sourceType)), null, source);
+                accessible(program.loadClass(CORE + codec.name()).getDeclaredMethod("decode", sourceType)),
+                null,
+                source);
     }
 
     private static Method accessible(Method method) {

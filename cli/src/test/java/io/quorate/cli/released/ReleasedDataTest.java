@@ -1,7 +1,5 @@
 package io.quorate.cli.released;
 
-import java.nio.charset.StandardCharsets;
-import io.quorate.core.identity.FeatureLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -9,11 +7,13 @@ import com.sun.net.httpserver.SimpleFileServer;
 import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.cli.node.Launched;
 import io.quorate.core.Soak;
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.server.client.RespClient;
 import io.quorate.server.config.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -252,7 +252,7 @@ class ReleasedDataTest {
     }
 
     private ClusterProcesses startCluster(int count, String classPath) throws Exception {
-List<ClusterProcesses.Site> sites = IntStream.range(0, count)
+        List<ClusterProcesses.Site> sites = IntStream.range(0, count)
                 .mapToObj(node ->
                         ClusterProcesses.Site.local(folder.resolve("data").resolve(ClusterProcesses.name(node))))
                 .toList();
@@ -308,7 +308,8 @@ List<ClusterProcesses.Site> sites = IntStream.range(0, count)
     }
 
     private static String look(Path part) throws IOException {
-        if (!Files.isDirectory(part)) return Files.exists(part) ? Files.readString(part, StandardCharsets.ISO_8859_1) : "";
+        if (!Files.isDirectory(part))
+            return Files.exists(part) ? Files.readString(part, StandardCharsets.ISO_8859_1) : "";
         try (Stream<Path> files = Files.list(part)) {
             return files.sorted().toList().toString();
         }

@@ -22,8 +22,6 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /// Upgrades a cluster of the last release node by node, while clients work. The soak adds downgrades in between.
 @Execution(ExecutionMode.CONCURRENT)
@@ -44,24 +42,24 @@ class RollingUpgradeTest {
     private Path folder;
 
     @Test
-@Tag("slow")
-@Tag("faults")
-@SuppressWarnings("try") // the workload is complete only once it is closed
+    @Tag("slow")
+    @Tag("faults")
+    @SuppressWarnings("try") // the workload is complete only once it is closed
     void clientsWorkWhileTheLastReleaseIsUpgraded() throws Exception {
         String old = Released.classPath();
         List<ClusterProcesses.Site> sites = IntStream.range(0, NODES)
                 .mapToObj(node -> ClusterProcesses.Site.local(folder.resolve(ClusterProcesses.name(node))))
                 .toList();
         try (var cluster = ClusterProcesses.start(sites, folder, ClusterProcesses.BRIEF, old)) {
-            var workload =
-                    ClusterWorkload.start(cluster, new SplittableRandom(FeatureLevel.PREVIOUS)).sparing();
+            var workload = ClusterWorkload.start(cluster, new SplittableRandom(FeatureLevel.PREVIOUS))
+                    .sparing();
             try (workload) {
                 ask(cluster, 0, "TABLE", "CREATE", "quick", "AS", "fast");
                 var mixture = new Mixture(cluster);
                 mixture.check("old");
                 run(cluster, workload, 0, Released.today());
                 mixture.check("one new");
-                 mixture.checkServices("one new");
+                mixture.checkServices("one new");
                 mixture.checkMoves("first");
                 run(cluster, workload, 1, Released.today());
                 mixture.check("two new");
@@ -75,8 +73,7 @@ class RollingUpgradeTest {
     }
 
     /// Downgrades a node, upgrades all, and replaces the second one by an old one.
-    private void takeBack(ClusterProcesses cluster, ClusterWorkload workload, Mixture mixture)
-            throws Exception {
+    private void takeBack(ClusterProcesses cluster, ClusterWorkload workload, Mixture mixture) throws Exception {
         String old = Released.classPath();
         run(cluster, workload, 0, old);
         mixture.check("one taken back");

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,15 +47,7 @@ public final class Exchange {
             NodeWatch watch,
             Function<PeerService, PeerChannel> carriage) {
         neighbours = new Neighbours(
-                self,
-                shard,
-                env,
-                others,
-                watch,
-                carriage,
-                subscriptions,
-                this::publish,
-                this::applyLetters);
+                self, shard, env, others, watch, carriage, subscriptions, this::publish, this::applyLetters);
         settingChanged();
     }
 

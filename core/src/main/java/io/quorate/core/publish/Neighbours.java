@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -383,7 +382,7 @@ final class Neighbours implements PeerService {
 
     /// The other shards of this node need not confirm: they get each report before a reply leaves.
     private boolean confirms(ShardId other) {
-        return !other.isBeside(shard) ;
+        return !other.isBeside(shard);
     }
 
     /// Runs a task once the other nodes count this shard's subscriptions as they are now, or are late.

@@ -106,8 +106,7 @@ final class LoadSurvey implements PeerService {
             Optional<List<WatchedPrefix>> watched,
             BiConsumer<Map<ShardId, LoadReport>, Map<ShardId, UseReport>> then) {
         List<NodeId> nodes = node.metadata().members().present().stream()
-                .filter(other -> other.equals(self)
-                        || node.isAlive(other) )
+                .filter(other -> other.equals(self) || node.isAlive(other))
                 .toList();
         List<ShardId> others = node.metadata().shards().of(nodes).stream()
                 .filter(other -> !other.equals(node.shard()))

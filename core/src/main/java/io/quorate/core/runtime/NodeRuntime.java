@@ -163,8 +163,7 @@ public final class NodeRuntime {
                         new ClusterFacts(
                                 self,
                                 node.shard(),
-                                other -> node.distances().isLocal(other)
-                                        ,
+                                other -> node.distances().isLocal(other),
                                 () -> node.metadata().index()),
                         node.replicas()::carry);
 
@@ -193,9 +192,7 @@ public final class NodeRuntime {
                 self,
                 ports.connectionCount().getAsLong(),
                 node.metadata().members().byId().keySet()));
-        clocks = node.shard().isFirst()
-                ? new ClockSurvey(self, env, node.membership(), node.replicas()::carry)
-                : null;
+        clocks = node.shard().isFirst() ? new ClockSurvey(self, env, node.membership(), node.replicas()::carry) : null;
         node.tables()
                 .locateWith(
                         clocks != null

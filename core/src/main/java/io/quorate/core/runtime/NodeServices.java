@@ -97,13 +97,7 @@ public final class NodeServices {
 
     /// Extends the services to all other shards of a cluster.
     void join(ProcessId self, ShardEnv env, Node node, Supplier<List<ShardId>> peers) {
-        exchange.join(
-                self,
-                node.shard().number(),
-                env,
-                peers,
-                new Watch(node),
-                node.replicas()::carry);
+        exchange.join(self, node.shard().number(), env, peers, new Watch(node), node.replicas()::carry);
         tracking.join(self, env, peers, node.replicas()::carry);
         spread.join(env, peers, node.replicas()::carry);
         spread.commitLibraries(node.libraries());

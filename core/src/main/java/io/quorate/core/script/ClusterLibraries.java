@@ -46,7 +46,8 @@ final class ClusterLibraries {
         // After a restart the log is only behind: the plan, which is made from current metadata, then changes nothing.
         env.schedule(
                 0,
-                () -> change(_ -> Reply.OK,
+                () -> change(
+                        _ -> Reply.OK,
                         _ -> env.schedule(RETRY_NANOS, () -> {
                             isAdding = false;
                             follow(known);

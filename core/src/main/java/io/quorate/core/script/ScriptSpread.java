@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -204,7 +203,7 @@ public final class ScriptSpread implements PeerService {
     /// @param reply makes the reply from a result of [FunctionCommands#running]
     Reply running(UnaryOperator<Reply> reply, boolean mayWait) {
         Reply here = FunctionCommands.running(longScript.get());
-        if (!here.equals(Reply.NULL) || !mayWait ) return reply.apply(here);
+        if (!here.equals(Reply.NULL) || !mayWait) return reply.apply(here);
         var answer = new Reply.Later();
         Consumer<Reply> each = there -> {
             if (!there.equals(Reply.NULL)) complete(answer, reply.apply(there));
@@ -315,9 +314,9 @@ public final class ScriptSpread implements PeerService {
         Libraries mine = libraries.get();
         if (mine.areInLog()) return;
         send(to, LIBRARIES, 0, sink -> {
-sink.putVarint(mine.version());
-sink.putBytes(mine.dump());
-});
+            sink.putVarint(mine.version());
+            sink.putBytes(mine.dump());
+        });
     }
 
     // ---- What other nodes say ----

@@ -118,14 +118,7 @@ final class Features {
         pieces = new Pieces(shard);
         longScript = new LongScript(shard);
         spanning = new Transactions(
-                shard,
-                storage,
-                watches,
-                pieces.reservations(),
-                blocking,
-                commitWait,
-                longScript,
-                forwarding);
+                shard, storage, watches, pieces.reservations(), blocking, commitWait, longScript, forwarding);
         bulk = new BulkRequests(shard.partitions(), new Pace(shard.env()::monotonicNanos), shard.rules());
         snapshots = new SnapshotReads(shard, storage.memory().readBytesMax());
         watermarks = new Watermarks(shard.env(), shard.partitions(), shard.rules());

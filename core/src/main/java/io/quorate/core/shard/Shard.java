@@ -446,8 +446,7 @@ public final class Shard {
         int own = script.partition();
         boolean isDirect = script.caller().seesCluster();
         if (own == Target.SEVERAL || isDirect || !partitions.hasTransactions()) return false;
-        if (Keyspace.maySpan(command))
-            return !(partitions.isUndivided() && isWhole(own));
+        if (Keyspace.maySpan(command)) return !(partitions.isUndivided() && isWhole(own));
         try {
             return command.keysOf(arguments).stream().anyMatch(key -> !partitions.isIn(own, key))
                     || command.patternsOf(arguments).stream().anyMatch(pattern -> !partitions.isIn(own, pattern));

@@ -27,7 +27,6 @@ import io.quorate.core.txn.TxnNetwork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Connects the two sides of transactions over several partitions on one node, and gives the rest of the node its

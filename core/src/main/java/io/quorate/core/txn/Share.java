@@ -14,7 +14,7 @@ import java.util.List;
 /// @param newCount the generations 1 to this number stand for new ones, which the partition's leader gives out
 /// @param counts the difference to the partition's [DatabaseCounts]: other writes change them meanwhile
 /// @param feeds see [FeedNotes.Recorder#digest]; 0 if the coordinator knows no change feed
-public record Share(WriteSet writes, int newCount, DatabaseCounts counts,  long feeds) {
+public record Share(WriteSet writes, int newCount, DatabaseCounts counts, long feeds) {
     /// The stamp of the events among the writes, which come last; 0 if there are none.
     public long stamp() {
         return !writes.changes().isEmpty()
@@ -37,10 +37,7 @@ public record Share(WriteSet writes, int newCount, DatabaseCounts counts,  long 
                             : change);
         }
         return new Share(
-                new WriteSet(0, writes.keyCountChange(), writes.expiringCountChange(), changes),
-                0,
-                counts,
-                feeds);
+                new WriteSet(0, writes.keyCountChange(), writes.expiringCountChange(), changes), 0, counts, feeds);
     }
 
     /// True if the writes begin with the deletion of a database.

@@ -33,8 +33,7 @@ final class ListedUsers {
     /// The text of all users after a change of a list.
     ///
     /// @param newId the id of a user that the list lacks; 0 for none. Not written if there is no room for it
-    static SortedMap<String, String> changed(
-            UserList list, StoredUsers next, ToLongFunction<Account> newId) {
+    static SortedMap<String, String> changed(UserList list, StoredUsers next, ToLongFunction<Account> newId) {
         SortedMap<String, String> rules = new TreeMap<>(next.rulesByName());
         list.byName().forEach((name, entry) -> rules.computeIfPresent(name, (_, text) -> idWord(entry.rules()) + text));
         SortedMap<String, String> withIds = new TreeMap<>(rules);

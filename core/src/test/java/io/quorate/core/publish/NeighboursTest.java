@@ -331,7 +331,7 @@ class NeighboursTest {
         ShardId third = ShardId.first(new NodeId(3));
         List<ShardId> others = new ArrayList<>(List.of(ShardId.first(B), third));
         var exchange = new Exchange();
-        exchange.join(new ProcessId(A, 1), 0, time, () -> others,  new Watch(List.of(2)), _ -> (_, _) -> {});
+        exchange.join(new ProcessId(A, 1), 0, time, () -> others, new Watch(List.of(2)), _ -> (_, _) -> {});
         Subscriber subscriber = subscriber(exchange, new ArrayList<>());
         time.run(2);
         assertThat(subscriber.isSubscribed()).isTrue();
@@ -345,7 +345,7 @@ class NeighboursTest {
                 .mapToObj(number -> ShardId.first(new NodeId(number)))
                 .toList();
         var exchange = new Exchange();
-        exchange.join(new ProcessId(A, 1), 0, time, () -> others,  new Watch(silent), _ -> (_, _) -> {});
+        exchange.join(new ProcessId(A, 1), 0, time, () -> others, new Watch(silent), _ -> (_, _) -> {});
         Subscriber early = subscriber(exchange, new ArrayList<>());
         time.run(70);
         assertThat(early.isSubscribed()).as("a silent node may publish").isFalse();

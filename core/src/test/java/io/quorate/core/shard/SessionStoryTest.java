@@ -315,7 +315,6 @@ class SessionStoryTest {
                 .hasSize(4);
     }
 
-
     // ---- A single node ----
 
     private static String ask(Node node, String line) {

@@ -1,5 +1,6 @@
 package io.quorate.core.control;
 
+import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.GatherMode;
@@ -342,7 +343,13 @@ public sealed interface Change {
 
     /// Raises the cluster to a feature level that all its nodes know. From now on changes may need that level, and
     /// older programs are refused.
-    record Raised(int level) implements Change {}
+    record Raised(int level) implements Change {
+        /// Ends an upgrade.
+        public static final Raised TO_CURRENT = new Raised(FeatureLevel.CURRENT);
+
+        /// Lets an [outdated][Metadata#isOutdated] cluster serve.
+        public static final Raised TO_PREVIOUS = new Raised(FeatureLevel.PREVIOUS);
+    }
 
     /// Raises an [outdated][Metadata#isOutdated] cluster whose silent members have last run an older release than the
     /// last one. That release cannot apply this change, so it is refused from now on, as after `upgrade finish`.

@@ -78,12 +78,27 @@ public record Description(String name, List<String> addresses, String zone, int 
 
     /// The description of a node that runs this program.
     public static Description ofThisProgram(String name, Addresses addresses, String zone, int weight) {
-        return new Description(name, addresses.entries(), zone, weight).at(FeatureLevel.CURRENT);
+        return new Description(name, addresses.entries(), zone, weight).current();
     }
 
     /// The same description with another weight.
     public Description weighing(int other) {
         return new Description(name, addresses, zone, other);
+    }
+
+    /// True if the node's program is from before the last release.
+    public boolean isOutdated() {
+        return level() < FeatureLevel.PREVIOUS;
+    }
+
+    /// True if the node's program is of this release, or of a later one.
+    public boolean isCurrent() {
+        return level() >= FeatureLevel.CURRENT;
+    }
+
+    /// The same description with the level of this program.
+    public Description current() {
+        return at(FeatureLevel.CURRENT);
     }
 
     /// The same description with another level.

@@ -23,7 +23,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// All nodes that ever belonged to the cluster, with the rules by which they join, restart and leave.
@@ -130,11 +129,12 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
                 .orElse(0);
     }
 
-    /// The nodes that have last run a program below a feature level, except for removed ones.
-    public Stream<NodeId> older(int level) {
+    /// The nodes that have last run a program from before the last release, except for removed ones.
+    public List<NodeId> outdated() {
         return byId.values().stream()
-                .filter(member -> !member.is(REMOVED) && member.description().level() < level)
-                .map(Member::id);
+                .filter(member -> !member.is(REMOVED) && member.description().isOutdated())
+                .map(Member::id)
+                .toList();
     }
 
     /// True if the process is the one that runs on its node, as far as the metadata shows.

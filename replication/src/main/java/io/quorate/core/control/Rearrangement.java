@@ -1,6 +1,5 @@
 package io.quorate.core.control;
 
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.GatherMode;
 import io.quorate.core.rule.Rules;
@@ -118,7 +117,7 @@ public sealed interface Rearrangement {
                 silent.isEmpty(),
                 "nothing was done: the end of an upgrade needs all nodes, so start or remove "
                         + String.join(", ", silent));
-        var change = new Change.Raised(FeatureLevel.CURRENT);
+        var change = Change.Raised.TO_CURRENT;
         return new Answer.Make(change, finished(after(metadata, change).members()));
     }
 

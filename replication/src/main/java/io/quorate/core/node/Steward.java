@@ -11,7 +11,6 @@ import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.Outage;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.Ring;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -258,9 +257,9 @@ final class Steward implements ClusterSight {
     /// Has an outdated cluster raised. A majority suffices, or a cluster with a dead member would never serve again.
     private void raiseLevel() {
         Members members = metadata().members();
-        if (members.level() >= FeatureLevel.PREVIOUS) proposer.accept(new Change.Raised(FeatureLevel.PREVIOUS));
+        if (members.outdated().isEmpty()) proposer.accept(Change.Raised.TO_PREVIOUS);
         // The last release cannot read this proposal. A node that is alive is about to name its new program.
-        else if (system.isServing() && members.older(FeatureLevel.PREVIOUS).noneMatch(this::isAlive))
+        else if (system.isServing() && members.outdated().stream().noneMatch(this::isAlive))
             proposer.accept(new Change.RaisedByMajority());
     }
 

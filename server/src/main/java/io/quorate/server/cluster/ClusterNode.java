@@ -424,7 +424,10 @@ public final class ClusterNode implements PeerListener, Membership {
         if (metadata.index() == 0) return;
         if (isFirst()) follow(metadata);
         isOutdated = metadata.isOutdated();
-        if (isOutdated || !isLed(metadata) || !node.isInUse() || usedCount > parts.shards().count()) return;
+        if (isOutdated
+                || !isLed(metadata)
+                || !node.isInUse()
+                || usedCount > parts.shards().count()) return;
         Runnable waiting = whenServing;
         whenServing = null;
         if (waiting != null) waiting.run();

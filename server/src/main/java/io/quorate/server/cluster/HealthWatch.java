@@ -3,7 +3,6 @@ package io.quorate.server.cluster;
 import io.quorate.core.control.Condition;
 import io.quorate.core.control.Member;
 import io.quorate.core.control.Metadata;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Health;
 import io.quorate.core.node.Node;
@@ -58,7 +57,7 @@ final class HealthWatch {
         String older = metadata.members().byId().values().stream()
                 .filter(member -> member.is(Member.State.MEMBER) || member.is(Member.State.SPARE))
                 .filter(member ->
-                        !member.id().equals(self) && member.description().level() < FeatureLevel.CURRENT)
+                        !member.id().equals(self) && !member.description().isCurrent())
                 .map(member -> member.description().name())
                 .sorted()
                 .collect(Collectors.joining(", "));

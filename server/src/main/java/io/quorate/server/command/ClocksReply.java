@@ -45,7 +45,7 @@ final class ClocksReply {
                 Reply.bulk("silent"),
                 named(table::isSilent),
                 Reply.bulk("older"),
-Reply.EMPTY_ARRAY,
+                Reply.EMPTY_ARRAY,
                 Reply.bulk("offsets"),
                 offsets()));
     }

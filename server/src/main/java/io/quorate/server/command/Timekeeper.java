@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// Keeps the node's time, raises alarms where the clock or the data differ from it, and rewinds the time of the data.
@@ -191,7 +190,7 @@ public final class Timekeeper {
                             .ifPresentOrElse(why -> then.accept(new Outcome.Refused(why)), () -> rewindAlone(then)));
             return;
         }
-        if (!times().canRewindAlone() ) {
+        if (!times().canRewindAlone()) {
             then.accept(new Outcome.Refused("nothing was done: the node takes no writes now; its log says why"));
             return;
         }

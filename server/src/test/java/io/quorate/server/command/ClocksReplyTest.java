@@ -68,7 +68,7 @@ class ClocksReplyTest {
 
         assertThat(field("probably-wrong")).isEmpty();
         assertThat(field("silent")).containsExactly("n3");
-assertThat(field("older")).isEmpty();
+        assertThat(field("older")).isEmpty();
         assertThat(field("findings"))
                 .containsExactly(
                         "The clock of n1 is 900 ms behind n2, and no majority says which is wrong.",

@@ -119,9 +119,7 @@ record Described(List<String> regions, List<String> zones, List<Table> tables, d
         var id = new NodeId(new SplittableRandom(seat).nextLong(1, Long.MAX_VALUE));
         return new Member(
                 id,
-                new Description(name, List.of(name), zone, 1)
-                        .at(FeatureLevel.CURRENT)
-                        .inRegion(region),
+                new Description(name, List.of(name), zone, 1).current().inRegion(region),
                 1,
                 Member.State.MEMBER,
                 List.of(seat));

@@ -21,7 +21,6 @@ import io.quorate.core.command.element.Building;
 import io.quorate.core.command.expiry.Deadlines;
 import io.quorate.core.rdb.Dump;
 import io.quorate.core.rdb.DumpWriter;
-import io.quorate.core.rdb.Form;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.Transaction;

@@ -222,9 +222,9 @@ final class Budget {
                 Math.max(0, own - (double) ownSizes.getFirst()) * (1 / part - 1); // as if they grew as this one does
         quota = own + Math.max((bound() - total - unheard) / 4, STEP * bound()) * part;
         goal = own + Math.max(0, bound() - total) * part / 2;
-                    compareKeys(total - FULL * bound());
-            goal -= duty;
-            limit = own + ((1 + 2 * SLACK) * bound() - total) * part / 2;
+        compareKeys(total - FULL * bound());
+        goal -= duty;
+        limit = own + ((1 + 2 * SLACK) * bound() - total) * part / 2;
     }
 
     /// Finds the table's coldest keys, and this shard's part in freeing some bytes.

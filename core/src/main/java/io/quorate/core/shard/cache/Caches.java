@@ -1,6 +1,5 @@
 package io.quorate.core.shard.cache;
 
-import java.util.function.BooleanSupplier;
 import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 
 import io.quorate.core.bulk.KnownTables;
@@ -42,9 +41,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +53,8 @@ public final class Caches implements Transit.Observer {
     /// The other shards of a cluster.
     ///
     /// @param runsCurrent true if all nodes run this release
-    public record Cluster(Supplier<List<ShardId>> others, IntFunction<Optional<ShardId>> leaderOf, BooleanSupplier runsCurrent) {}
+    public record Cluster(
+            Supplier<List<ShardId>> others, IntFunction<Optional<ShardId>> leaderOf, BooleanSupplier runsCurrent) {}
 
     /// Keys of a table whose sizes are remembered, in all its partitions together and at least in each.
     private static final int SAMPLE_KEYS = 65_536;

@@ -127,7 +127,7 @@ final class Build {
         if (!changes.isEmpty()) changes.add(new WriteSet.Change.Put(order.key().buried(generation), NO_BYTES));
         rows.fetched().dropElements();
         attempt.keepOnly(0);
-        append(changes,  () -> then.accept(progress));
+        append(changes, () -> then.accept(progress));
     }
 
     /// Has the home append the rows of a piece. Other writes of the run are left out: they delete expired keys, which
@@ -141,7 +141,7 @@ final class Build {
                 : all.writes().changes().stream().filter(this::isOfNewValue).toList();
         rows.forgetElements(piece.transaction());
         attempt.keepOnly(left.keptBytes());
-        append(changes,  () -> {
+        append(changes, () -> {
             if (!changes.isEmpty()) rows.withdrawGeneration();
             piece.takeEffect();
             rest = left;
@@ -149,7 +149,7 @@ final class Build {
         });
     }
 
-    private void append(List<WriteSet.Change> changes,  Runnable then) {
+    private void append(List<WriteSet.Change> changes, Runnable then) {
         var writes = new WriteSet(0, 0, 0, changes);
         var share = new Share(writes, 0, DatabaseCounts.NONE, 0);
         attempt.askEach(

@@ -39,7 +39,7 @@ public final class Moments {
 
     /// True if the cluster lets a request hold whole partitions.
     public boolean areAvailable() {
-        return shard.partitions().hasTransactions() ;
+        return shard.partitions().hasTransactions();
     }
 
     public Moment begin(Moment.Reader reader) {

@@ -30,7 +30,6 @@ import io.quorate.core.txn.TxnId;
 import io.quorate.core.txn.TxnLimits;
 import io.quorate.core.txn.TxnMessage;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -152,8 +152,7 @@ public final class SpanningRequests implements Holder {
     public static @Nullable Reply refusal(Request request, Partitions partitions) {
         if (changesLock(request) && !TokenPlace.isClaiming(request)) return Reply.error(LOCKS);
         for (Invocation part : MultiState.partsOf(request)) {
-            if (part.command().isAboutAllKeys()
-                    && !Keyspace.maySpan(part.command()))
+            if (part.command().isAboutAllKeys() && !Keyspace.maySpan(part.command()))
                 return Reply.error(
                         TxnLimits.refusal("cannot contain '" + part.command().name() + "'"));
         }

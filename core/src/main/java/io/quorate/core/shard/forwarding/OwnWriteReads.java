@@ -69,7 +69,7 @@ public record OwnWriteReads(ShardContext shard, RemoteLeaders leaders) {
                 || request.command().keys().isEmpty()
                 || !shard.rules().hold(Rule.READ_SEES_OWN_WRITES)) return null;
         NodeId copy = leaders.nodeOfNearerCopy(partition).orElse(null);
-        if (copy == null ) return null;
+        if (copy == null) return null;
         unseen.asks(partition, copy);
         return SessionCommands.afterWrite(shard.partitions().origin(), partition, write, read);
     }

@@ -133,7 +133,7 @@ final class LeaderlessDuties {
         String name = entry.table().name();
         Search search = searches.get(entry.version());
         if (search != null && !search.isOver) return Optional.empty();
-        boolean hasTime = entry.phase() == TableEntry.Phase.MOVING ;
+        boolean hasTime = entry.phase() == TableEntry.Phase.MOVING;
         long millis = search != null && hasTime ? search.millis : 0;
         return Optional.of(
                 search != null && search.hasFound

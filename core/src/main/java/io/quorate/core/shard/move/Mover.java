@@ -81,7 +81,7 @@ final class Mover {
             straySlots = Optional.of(KeySpan.ALL);
         } else {
             lead.gauge.tick(planner::splitBytes);
-            if (lead.nowNanos() - nextNanos >= 0 ) plan();
+            if (lead.nowNanos() - nextNanos >= 0) plan();
         }
     }
 

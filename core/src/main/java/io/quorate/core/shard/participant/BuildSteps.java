@@ -112,7 +112,9 @@ final class BuildSteps {
 
     /// The refusal of a writer whose key a command in pieces keeps.
     static Refusing kept() {
- return new Refusing(Why.RESERVED, Refusing.later("a command that works in pieces keeps a key").error());
+        return new Refusing(
+                Why.RESERVED,
+                Refusing.later("a command that works in pieces keeps a key").error());
     }
 
     /// The reserved keys.

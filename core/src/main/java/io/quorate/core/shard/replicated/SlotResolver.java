@@ -275,11 +275,8 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
                 || connection.kind() == Connection.Kind.DIRECT
                         && command.apart().isPresent()
                         && !MultiState.isOpen(connection);
-        if (isServed && map.hasTransactions()  && Keyspace.maySpan(command))
-            return true;
-        String step = Keyspace.maySpan(command)
-                ? " (use the plain port)"
-                : "";
+        if (isServed && map.hasTransactions() && Keyspace.maySpan(command)) return true;
+        String step = Keyspace.maySpan(command) ? " (use the plain port)" : "";
         String all = "ERR '" + command.name() + "' is about the keys of all partitions, and so ";
         throw new Refusal(
                 command.apart().isPresent()
@@ -290,8 +287,7 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
     /// The partition that has all keys of the table `default`; empty if several have them. On the direct port, a
     /// table by hash never counts as whole: requests that work must not be refused after its first split.
     private Optional<Integer> wholeDefault(Connection connection) {
-        boolean mayBeByHash =
-                !connection.seesCluster() && map.hasTransactions() ;
+        boolean mayBeByHash = !connection.seesCluster() && map.hasTransactions();
         List<Integer> first = map.partitions().stream()
                 .map(Layout.Area::partition)
                 .filter(map::isOfDefault)

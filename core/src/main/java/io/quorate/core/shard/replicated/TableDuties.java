@@ -120,7 +120,7 @@ final class TableDuties {
                 new KeySearch(partition, COMMITTED, table, entry.phase() == Phase.ERASING, () -> isUnderWay(entry));
         boolean hasTime = entry.isRelocating()
                 ? !entry.table().changes().isOff()
-                : entry.phase() == Phase.MOVING  || handsLocksOver(entry);
+                : entry.phase() == Phase.MOVING || handsLocksOver(entry);
         long millis = hasTime ? HybridTime.eraMillis(mark.time()) : 0;
         duties.put(entry, new Duty(entry, search, offset, millis));
     }

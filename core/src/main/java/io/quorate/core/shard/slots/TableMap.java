@@ -101,7 +101,7 @@ public final class TableMap implements SlotMap {
 
     @Override
     public boolean isCurrent() {
- return newest.get().isCurrent();
+        return newest.get().isCurrent();
     }
 
     @Override
@@ -112,7 +112,7 @@ public final class TableMap implements SlotMap {
     @Override
     public boolean keepsArrivals(byte[] key) {
         refresh();
-        return  byPrefix.find(key) != null;
+        return byPrefix.find(key) != null;
     }
 
     @Override
@@ -430,7 +430,8 @@ public final class TableMap implements SlotMap {
         boolean isLeaving = tablesOf(partition).stream()
                 .findFirst()
                 .flatMap(table -> siteOf(table.name()))
-                .map(site -> site.whyClosed().isPresent()).orElse(true);
+                .map(site -> site.whyClosed().isPresent())
+                .orElse(true);
         return isLeaving ? Optional.of("the table is being altered or dropped") : Optional.empty();
     }
 
@@ -471,7 +472,7 @@ public final class TableMap implements SlotMap {
 
     @Override
     public boolean runsCurrent() {
- return newest.get().runsCurrent();
+        return newest.get().runsCurrent();
     }
 
     @Override

@@ -23,7 +23,6 @@ import io.quorate.core.table.Table;
 import io.quorate.core.table.TableOptions;
 import io.quorate.core.table.Zones;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

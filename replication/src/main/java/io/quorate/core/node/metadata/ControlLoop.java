@@ -154,10 +154,8 @@ public final class ControlLoop {
     /// True if all nodes can read a change.
     ///
     /// Before an upgrade is finished, each node must be connected and run this release: the last one may have
-    started a
-    /// moment ago, and not be named in the metadata yet. In an [outdated][Metadata#isOutdated] cluster the last
-    release
-    /// would refuse most changes that this one applies, so only partitions get leaders there.
+    /// started a moment ago, and not be named in the metadata yet. In an [outdated][Metadata#isOutdated] cluster
+    /// the last release would refuse most changes that this one applies, so only partitions get leaders there.
     public boolean isRead(Change change, Metadata metadata, Predicate<NodeId> isSilent) {
         SortedSet<NodeId> nodes = metadata.members().present();
         return switch (change) {

@@ -11,8 +11,7 @@ import io.quorate.core.wire.MalformedException;
 /// | 252 u8 | length u32 | receiver varint | sender varint, unless both are 0 | fields of newer versions |
 /// ```
 ///
-/// A frame without numbers is between the first shards. Programs of the first
-/// [io.quorate.core.identity.FeatureLevel] send none and skip them.
+/// A frame without numbers is between the first shards.
 public record ShardNumber(int to, int from) {
     public static final int KIND = 252;
 

@@ -33,7 +33,7 @@ public final class AdminSimulation {
             MemberChanges.REFUSED,
             Readiness.BEHIND,
             RollingUpgrade.OUTDATED,
-RollingUpgrade.UPGRADED,
+            RollingUpgrade.UPGRADED,
             TableChanges.REFUSED,
             UserLimits.REFUSED);
 

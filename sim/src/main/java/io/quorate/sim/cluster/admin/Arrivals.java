@@ -6,7 +6,6 @@ import io.quorate.core.control.ArrivalMessage;
 import io.quorate.core.control.Description;
 import io.quorate.core.control.Founding;
 import io.quorate.core.control.Introduction;
-import io.quorate.core.control.LayoutPolicy;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.Newcomer;
 import io.quorate.core.control.Standing;
@@ -132,12 +131,8 @@ final class Arrivals implements ClusterWorkload {
                     .toList();
             boolean isRight = switch (setup) {
                 case TOO_MANY_EXPECTED -> !isRefused && clusters.isEmpty();
-                case TWO_WITH_DATA,
-                        SAME_NAME,
-                        OTHER_LIST,
-                        RESTORED_OVER_DATA,
-                        OTHER_BACKUP,
-                        EXPECTED_WITH_SAME_NAME -> isRefused && clusters.isEmpty();
+                case TWO_WITH_DATA, SAME_NAME, OTHER_LIST, RESTORED_OVER_DATA, OTHER_BACKUP, EXPECTED_WITH_SAME_NAME ->
+                    isRefused && clusters.isEmpty();
                 case TWO_CLUSTERS -> isRefused;
                 case LATECOMER_WITH_DATA ->
                     isRefused && clusters.equals(Collections.nCopies(LISTED_COUNT, clusters.getFirst()));

@@ -2,7 +2,6 @@ package io.quorate.sim.cluster.admin;
 
 import io.quorate.core.command.Reply;
 import io.quorate.sim.cluster.check.SetHistory;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.Callers;

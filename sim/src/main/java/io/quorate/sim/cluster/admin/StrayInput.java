@@ -14,7 +14,6 @@ import io.quorate.core.node.transport.ControlMessage;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
-import io.quorate.sim.cluster.harness.OneTable;
 import io.quorate.sim.cluster.node.NodeProcess;
 import java.util.List;
 import java.util.TreeMap;

@@ -80,7 +80,7 @@ public final class UserLimits implements ClusterWorkload {
     /// Takes a node away, or holds the metadata back from it, while changes still need all nodes.
     private void hinder(NodeProcess asked) {
         Metadata now = asked.node().metadata();
-        if (now.users().isKnownToAll() ) return;
+        if (now.users().isKnownToAll()) return;
         List<SimNode<NodeProcess>> followers = new ArrayList<>(run.fleet().nodes());
         followers.removeIf(each -> each.id().equals(asked.self().node())
                 || asked.node().controller().equals(Optional.of(each.id())));

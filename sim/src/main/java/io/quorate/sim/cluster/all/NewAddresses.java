@@ -2,7 +2,6 @@ package io.quorate.sim.cluster.all;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.Addresses;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Node;
 import io.quorate.sim.cluster.control.ControlPlaneView;
@@ -68,7 +67,7 @@ final class NewAddresses implements ClusterWorkload {
         Node node = run.fleet().process(from).map(NodeProcess::node).orElse(null);
         if (node == null) return false;
         var present = Addresses.of(
-                Draws.newcomer(to, 1, FeatureLevel.CURRENT, run.moveCount()).description());
+                Draws.newcomer(to, 1, run.level(to), run.moveCount()).description());
         return !node.hasFoundCluster()
                 || node.metadata()
                         .members()

@@ -21,7 +21,7 @@ import java.util.List;
 /// node is sent a proposal that it cannot read, and the cluster is not raised above it.
 public final class RollingUpgrade implements ClusterWorkload {
     public static final String OUTDATED = "the cluster begins below the level of the last release";
- public static final String UPGRADED = "a node is upgraded";
+    public static final String UPGRADED = "a node is upgraded";
 
     /// Longer than a node takes to hand over.
     private static final long STOP_NANOS = 4_000_000_000L;
@@ -90,7 +90,7 @@ public final class RollingUpgrade implements ClusterWorkload {
         if (run.level(node.id()) == FeatureLevel.CURRENT) return;
         Metadata newest = new ControlPlaneView<>(run.fleet()).newest();
         // An outdated cluster is raised without the silent nodes that its metadata show with an older release.
-boolean isForced = newest.members().level() < FeatureLevel.PREVIOUS;
+        boolean isForced = newest.members().level() < FeatureLevel.PREVIOUS;
         if (newest.level() > run.level(node.id()) && newest.members().isPresent(node.id()) && !isForced) {
             run.violate("the cluster is at level " + newest.level() + " before " + node.id() + " is upgraded");
         }

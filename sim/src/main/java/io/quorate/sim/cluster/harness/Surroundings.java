@@ -3,7 +3,6 @@ package io.quorate.sim.cluster.harness;
 import io.quorate.core.command.ValueTypes;
 import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.control.Metadata;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;
@@ -74,9 +73,7 @@ public interface Surroundings {
     }
 
     /// The feature level of the program that is installed on a node.
-    default int level(NodeId node) {
-        return FeatureLevel.CURRENT;
-    }
+    int level(NodeId node);
 
     /// Counts a rare event.
     void count(String rare);

@@ -3,7 +3,6 @@ package io.quorate.sim.cluster.node;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.PartitionId;
 import io.quorate.core.control.TableEntry;
-import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.node.metadata.NodeConfig;
@@ -94,8 +93,7 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
         view = new ControlPlaneView<>(run.fleet());
         KeptCopies.watch(run);
         // A program without shards may have founded the cluster.
-        if (founding.founders().stream().anyMatch(its -> its.description().level() < FeatureLevel.PREVIOUS))
-            run.useShards(1, 1);
+        if (founding.founders().stream().anyMatch(its -> its.description().isOutdated())) run.useShards(1, 1);
         run.drawShards(rules);
         var formed = new Change.Formed(
                 founding.clusterId(),
