@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 /// @param reach finds the keys that a request is about without naming them; empty if rights on keys do not apply
 /// @param categories ACL categories that do not follow from the flags: see [#aclCategories()]
 /// @param tips hints for clients and proxies, as Redis names them
+/// @param events the keyspace events that it causes
 /// @param docs documentation for users
 /// @param isScripting true for the commands that run or manage scripts and functions
 /// @param subcommands empty unless the command is a container
@@ -36,6 +37,7 @@ public record Command(
         Optional<Reach.Finder> reach,
         Set<Category> categories,
         List<String> tips,
+        Events events,
         CommandDocs docs,
         boolean isScripting,
         List<Command> subcommands,
@@ -186,7 +188,7 @@ public record Command(
         Reply reply = piece.get();
         boolean isOver = !(reply instanceof Reply.Continued || reply instanceof Reply.Blocked);
         if (isOver && !execution.transaction().events().isOff()) {
-            CommandEvents.announce(this, execution, reply, writeCount);
+            Announcer.announceAll(events, execution, reply, writeCount);
         }
         return reply;
     }
@@ -292,6 +294,7 @@ public record Command(
         private Optional<Reach.Finder> reach = Optional.empty();
         private final EnumSet<Category> categories = EnumSet.noneOf(Category.class);
         private final List<String> tips = new ArrayList<>();
+        private Events events = Events.NONE;
         private String group = "generic";
         private String since = "1.0.0";
         private String complexity = "O(1)";
@@ -404,6 +407,12 @@ public record Command(
             return this;
         }
 
+        /// Declares the keyspace events, unless the body announces them all.
+        public Declaration announces(Events value) {
+            events = value;
+            return this;
+        }
+
         /// Ends the declaration.
         public Command does(Body body) {
             return new Command(
@@ -416,6 +425,7 @@ public record Command(
                     reach,
                     Collections.unmodifiableSet(categories.clone()),
                     List.copyOf(tips),
+                    events,
                     new CommandDocs(group, since, complexity, summary, syntax, examples, deprecation),
                     group.equals("scripting"),
                     List.copyOf(subcommands),

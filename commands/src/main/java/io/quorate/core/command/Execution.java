@@ -387,7 +387,7 @@ public final class Execution {
         return head;
     }
 
-    /// Announces an event of a key, behind the one that [CommandEvents] derives from the command.
+    /// Announces an event of a key, behind the [Events] that the command declares.
     public void announce(KeyEvents.Type type, String event, Key key) {
         transaction.happened(type, event, key);
     }

@@ -8,12 +8,15 @@ import static io.quorate.core.command.KeyRange.Use.RO;
 import static io.quorate.core.command.KeyRange.Use.RW;
 import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
+import io.quorate.core.command.Announcer;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Reply;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import java.util.List;
 import java.util.function.ToLongBiFunction;
 
@@ -82,6 +85,7 @@ public final class Expiry {
                         .summary("Removes the TTL of a key.")
                         .syntax("key")
                         .examples("%key")
+                        .announces(Events.ifResult(KeyEvents.Type.GENERIC, "persist"))
                         .does(Expiry::persist));
     }
 
@@ -90,7 +94,7 @@ public final class Expiry {
     }
 
     private static Command.Declaration setting(String name) {
-        return named(name).arity(-3).flags(WRITE, FAST).keys(KeyRange.one(1, RW, UPDATE));
+        return named(name).arity(-3).flags(WRITE, FAST).keys(KeyRange.one(1, RW, UPDATE)).announces(Events.of(Expiry::announce));
     }
 
     private static Command.Declaration asking(String name) {
@@ -136,5 +140,9 @@ public final class Expiry {
     /// Seconds, rounded half up as in Redis.
     private static long seconds(long millis) {
         return millis / 1000 + (millis % 1000 >= 500 ? 1 : 0);
+    }
+
+    private static void announce(Announcer run) {
+        if (run.hasResult() && !run.hasRemoved()) run.announce(KeyEvents.Type.GENERIC, "expire", 1);
     }
 }

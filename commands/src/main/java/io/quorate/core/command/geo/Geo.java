@@ -14,6 +14,7 @@ import io.quorate.core.collection.Ranking;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Numbers;
@@ -25,6 +26,7 @@ import io.quorate.core.command.zset.ScoreUpdate;
 import io.quorate.core.command.zset.SortedSets;
 import io.quorate.core.geo.GeoCell;
 import io.quorate.core.geo.GeoPoint;
+import io.quorate.core.store.KeyEvents;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
@@ -71,6 +73,7 @@ public final class Geo {
                         .summary("Adds members with their positions, or moves them; returns how many are new.")
                         .syntax("key [NX | XX] [CH] longitude latitude member [longitude latitude member ...]")
                         .examples("%geo %longitude %latitude %member", "%geo NX CH %longitude %latitude %value")
+                        .announces(Events.ifWritten(KeyEvents.Type.SORTED_SET, "zadd"))
                         .does(Geo::add),
                 named("geodist")
                         .arity(-4)
@@ -130,6 +133,7 @@ public final class Geo {
                                 + " number.")
                         .syntax("destination source" + where + " [ASC | DESC] [COUNT count [ANY]] [STOREDIST]")
                         .examples("%geo %geo FROMLONLAT %longitude %latitude BYRADIUS 50 KM")
+                        .announces(Events.ifStored(KeyEvents.Type.SORTED_SET, "geosearchstore", 1))
                         .does(new GeoSearch.Body(limits, From.OPTIONS, 2, true)));
     }
 
@@ -159,6 +163,7 @@ public final class Geo {
                 .keys(KeyRange.one(1, RO, ACCESS))
                 .keys(KeyRange.found(new KeyRange.Search.Keyword("STORE", from.end(), 0), "", OW, UPDATE))
                 .keys(KeyRange.found(new KeyRange.Search.Keyword("STOREDIST", from.end(), 0), "", OW, UPDATE))
+                .announces(Events.of(run -> run.announceStored(KeyEvents.Type.SORTED_SET, "georadiusstore")))
                 .since("3.2.0");
     }
 

@@ -15,6 +15,7 @@ import io.quorate.core.collection.Members;
 import io.quorate.core.collection.Shape;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Numbers;
@@ -27,6 +28,7 @@ import io.quorate.core.command.number.ExtendedFloat;
 import io.quorate.core.rdb.Elements;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -71,6 +73,7 @@ public final class Hashes {
                         .summary("Sets fields of a hash and returns how many of them are new.")
                         .syntax("key field value [field value ...]")
                         .examples("%hash %member %number", "%hash %member %number %value %number")
+                        .announces(Events.ifWritten(KeyEvents.Type.HASH, "hset"))
                         .does(run -> Reply.integer(set(run, "hset"))),
                 named("hmset")
                         .arity(-4)
@@ -81,6 +84,7 @@ public final class Hashes {
                         .summary("Sets fields of a hash.")
                         .syntax("key field value [field value ...]")
                         .examples("%hash %member %number %value %number")
+                        .announces(Events.ifResult(KeyEvents.Type.HASH, "hset"))
                         .does(run -> {
                             set(run, "hmset");
                             return Reply.OK;
@@ -92,6 +96,7 @@ public final class Hashes {
                         .summary("Sets a field of a hash if it does not exist.")
                         .syntax("key field value")
                         .examples("%hash %member %number")
+                        .announces(Events.ifResult(KeyEvents.Type.HASH, "hset"))
                         .does(Hashes::setIfAbsent),
                 named("hincrby")
                         .arity(4)
@@ -100,6 +105,7 @@ public final class Hashes {
                         .summary("Increments a number in a field; a field that does not exist counts as 0.")
                         .syntax("key field increment")
                         .examples("%hash %member %count")
+                        .announces(Events.ifWritten(KeyEvents.Type.HASH, "hincrby"))
                         .does(Hashes::add),
                 named("hincrbyfloat")
                         .arity(4)
@@ -110,6 +116,7 @@ public final class Hashes {
                                 + " 0.")
                         .syntax("key field increment")
                         .examples("%hash %member %count")
+                        .announces(Events.ifWritten(KeyEvents.Type.HASH, "hincrbyfloat"))
                         .does(Hashes::addFloat),
                 named("hdel")
                         .arity(-3)
@@ -119,6 +126,7 @@ public final class Hashes {
                         .summary("Deletes fields of a hash and returns how many existed.")
                         .syntax("key field [field ...]")
                         .examples("%hash %member", "%hash %member %member")
+                        .announces(Events.ifResult(KeyEvents.Type.HASH, "hdel"))
                         .does(Hashes::delete));
     }
 

@@ -17,6 +17,7 @@ import io.quorate.core.collection.Sequence;
 import io.quorate.core.collection.StreamEntries;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Refusal;
@@ -34,6 +35,7 @@ import io.quorate.core.rdb.DumpWriter;
 import io.quorate.core.rdb.Form;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.MalformedException;
@@ -63,6 +65,7 @@ public final class Dumps {
                         .categories(Command.Category.DANGEROUS)
                         .keys(KeyRange.one(1, OW, UPDATE))
                         .complexity("O(N) where N is the length of the value; O(N*log(N)) for sorted sets")
+                        .announces(Events.ifResult(KeyEvents.Type.GENERIC, "restore"))
                         .summary("Sets a key to a value that `DUMP` has serialized, here or in Redis or Valkey, with a"
                                 + " time to live in milliseconds, or 0 for none. `IDLETIME` sets the"
                                 + " idle time of the key, and `FREQ` its number of uses for eviction by LFU.")

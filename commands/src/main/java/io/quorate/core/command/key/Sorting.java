@@ -15,9 +15,11 @@ import io.quorate.core.collection.Ranking;
 import io.quorate.core.collection.Scored;
 import io.quorate.core.collection.Sequence;
 import io.quorate.core.collection.Walk;
+import io.quorate.core.command.Announcer;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyPattern;
 import io.quorate.core.command.KeyRange;
@@ -29,6 +31,7 @@ import io.quorate.core.command.number.Scores;
 import io.quorate.core.command.set.Sets;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -57,6 +60,7 @@ public final class Sorting {
                                         + " anywhere in the argument array",
                                 OW,
                                 UPDATE))
+                        .announces(Events.of(Sorting::announce))
                         .summary("Returns the elements of a list, a set or a sorted set in order, or stores them as a"
                                 + " list.")
                         .syntax("key [BY pattern] [LIMIT offset count] [GET pattern [GET pattern ...]] [ASC | DESC]"
@@ -191,5 +195,13 @@ public final class Sorting {
             }
         }
         return results;
+    }
+
+    /// A sort may also have written to the hashes that it has read: it deletes fields that are past their deadlines.
+    private static void announce(Announcer run) {
+        Execution execution = run.execution();
+        for (int place = 2; place + 1 < execution.count(); place++) {
+            if (execution.says(place, "STORE")) run.announceStored(KeyEvents.Type.LIST, "sortstore", place + 1);
+        }
     }
 }

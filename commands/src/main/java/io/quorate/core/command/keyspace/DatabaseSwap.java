@@ -5,9 +5,11 @@ import static io.quorate.core.command.Command.Flag.WRITE;
 
 import io.quorate.core.collection.Copying;
 import io.quorate.core.collection.Making;
+import io.quorate.core.command.Announcer;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Databases;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Glob;
 import io.quorate.core.command.Reach;
@@ -58,6 +60,7 @@ public final class DatabaseSwap implements Command.Body {
                 .syntax("index1 index2")
                 .examples("%database %database")
                 .reach(_ -> Reach.WRITES_ALL)
+                .announces(Events.of(Announcer::forgetRemoved).with(Events.NewKeys.OWN))
                 .does(new DatabaseSwap(limits));
     }
 

@@ -10,6 +10,7 @@ import static io.quorate.core.command.KeyRange.Use.RW;
 
 import io.quorate.core.collection.Sequence;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Reply;
@@ -17,6 +18,7 @@ import io.quorate.core.command.element.Blocking;
 import io.quorate.core.command.element.BlockingPops;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import java.util.List;
 
 /// Commands that remove elements from lists, and wait for some while there are none: see [Blocking].
@@ -30,12 +32,14 @@ final class BlockingListPops {
                         .summary("Removes the first element of the first list that is not empty, and returns it with"
                                 + " its key; waits for an element if there is none.")
                         .examples("%list %timeout", "%list %list %timeout")
+                        .announces(Events.ifPopped(KeyEvents.Type.LIST, "lpop"))
                         .does(run -> popList(run, true)),
                 BlockingPops.popAny(Lists.named("brpop"))
                         .since("2.0.0")
                         .summary("Removes the last element of the first list that is not empty, and returns it with"
                                 + " its key; waits for an element if there is none.")
                         .examples("%list %list %timeout")
+                        .announces(Events.ifPopped(KeyEvents.Type.LIST, "rpop"))
                         .does(run -> popList(run, false)),
                 move("blmove", 6)
                         .since("6.2.0")
@@ -43,6 +47,7 @@ final class BlockingListPops {
                                 + " returns it; waits for an element if there is none.")
                         .syntax("source destination <LEFT | RIGHT> <LEFT | RIGHT> timeout")
                         .examples("%list %list LEFT RIGHT %timeout")
+                        .announces(Events.of(Lists::announceMove))
                         .does(run -> {
                             boolean fromFront = Lists.isLeft(run, 3);
                             boolean toFront = Lists.isLeft(run, 4);
@@ -55,6 +60,7 @@ final class BlockingListPops {
                                 + " it; waits for an element if there is none.")
                         .syntax("source destination timeout")
                         .examples("%list %list %timeout")
+                        .announces(Events.of(run -> Lists.announceMove(run, false, true)))
                         .does(run -> move(run, false, true, Blocking.seconds(run, 3))),
                 BlockingPops.popSome(Lists.named("blmpop"))
                         .complexity("O(N+M) where N is the number of keys and M the number of elements returned")
@@ -62,6 +68,7 @@ final class BlockingListPops {
                                 + " with its key; waits for an element if there is none.")
                         .syntax("timeout numkeys key [key ...] <LEFT | RIGHT> [COUNT count]")
                         .examples("%timeout 2 %list %list LEFT COUNT %count")
+                        .announces(Events.of(Lists::announcePopFirst))
                         .does(run -> {
                             long millis = Blocking.seconds(run, 1);
                             return BlockingPops.orWait(run, Lists.popFirst(run, 2), Head.LIST, millis);

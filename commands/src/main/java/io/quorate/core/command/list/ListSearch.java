@@ -15,6 +15,7 @@ import io.quorate.core.collection.Walk;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Numbers;
@@ -22,6 +23,7 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.Building;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import io.quorate.core.store.Transaction;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,6 +49,7 @@ public final class ListSearch {
                         .summary("Inserts an element before or after another one.")
                         .syntax("key <BEFORE | AFTER> pivot element")
                         .examples("%list BEFORE %member %value")
+                        .announces(Events.ifWritten(KeyEvents.Type.LIST, "linsert"))
                         .does(new Inserting(limits)),
                 Lists.named("lrem")
                         .arity(4)
@@ -57,6 +60,7 @@ public final class ListSearch {
                                 + " all if it is 0.")
                         .syntax("key count element")
                         .examples("%list 1 %member", "%list 0 %member")
+                        .announces(Events.ifResult(KeyEvents.Type.LIST, "lrem"))
                         .does(new Removing(limits)),
                 Lists.named("lpos")
                         .arity(-3)

@@ -14,9 +14,11 @@ import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
 import io.quorate.core.collection.Filling;
 import io.quorate.core.collection.Sequence;
+import io.quorate.core.command.Announcer;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Numbers;
@@ -26,6 +28,7 @@ import io.quorate.core.command.element.Building;
 import io.quorate.core.command.element.CountedKeys;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -52,15 +55,19 @@ public final class Lists {
         return List.of(
                 push("lpush", "1.0.0", "Adds elements to the front of a list, each before the previous one.")
                         .examples("%list %value")
+                        .announces(Events.ifResult(KeyEvents.Type.LIST, "lpush"))
                         .does(run -> push(run, true, false)),
                 push("rpush", "1.0.0", "Adds elements to the end of a list.")
                         .examples("%list %value", "%list %value %member")
+                        .announces(Events.ifResult(KeyEvents.Type.LIST, "rpush"))
                         .does(run -> push(run, false, false)),
                 push("lpushx", "2.2.0", "Adds elements to the front of a list if the list exists.")
                         .examples("%list %value")
+                        .announces(Events.ifResult(KeyEvents.Type.LIST, "lpush"))
                         .does(run -> push(run, true, true)),
                 push("rpushx", "2.2.0", "Adds elements to the end of a list if the list exists.")
                         .examples("%list %value")
+                        .announces(Events.ifResult(KeyEvents.Type.LIST, "rpush"))
                         .does(run -> push(run, false, true)));
     }
 
@@ -79,9 +86,11 @@ public final class Lists {
         return List.of(
                 pop("lpop", "Removes elements from the front of a list and returns them.")
                         .examples("%list", "%list %count")
+                        .announces(Events.ifResult(KeyEvents.Type.LIST, "lpop"))
                         .does(run -> pop(run, true, "lpop")),
                 pop("rpop", "Removes elements from the end of a list and returns them.")
                         .examples("%list", "%list %count")
+                        .announces(Events.ifResult(KeyEvents.Type.LIST, "rpop"))
                         .does(run -> pop(run, false, "rpop")),
                 named("lmove")
                         .arity(5)
@@ -93,6 +102,7 @@ public final class Lists {
                                 + " returns it.")
                         .syntax("source destination <LEFT | RIGHT> <LEFT | RIGHT>")
                         .examples("%list %list LEFT RIGHT")
+                        .announces(Events.of(Lists::announceMove))
                         .does(run -> move(run, isLeft(run, 3), isLeft(run, 4))),
                 named("lmpop")
                         .arity(-4)
@@ -104,6 +114,7 @@ public final class Lists {
                                 + " with its key.")
                         .syntax("numkeys key [key ...] <LEFT | RIGHT> [COUNT count]")
                         .examples("2 %list %list RIGHT COUNT %count")
+                        .announces(Events.of(Lists::announcePopFirst))
                         .does(run -> popFirst(run, 1)),
                 named("rpoplpush")
                         .arity(3)
@@ -116,6 +127,7 @@ public final class Lists {
                                 + " it.")
                         .syntax("source destination")
                         .examples("%list %list")
+                        .announces(Events.of(run -> announceMove(run, false, true)))
                         .does(run -> move(run, false, true)));
     }
 
@@ -163,6 +175,7 @@ public final class Lists {
                         .summary("Replaces an element.")
                         .syntax("key index element")
                         .examples("%list %number %value")
+                        .announces(Events.ifResult(KeyEvents.Type.LIST, "lset"))
                         .does(Lists::set),
                 named("ltrim")
                         .arity(4)
@@ -172,6 +185,7 @@ public final class Lists {
                         .summary("Keeps the elements from one index to another and removes the others.")
                         .syntax("key start stop")
                         .examples("%list 1 -1", "%list 0 %number")
+                        .announces(Events.of(Lists::announceTrim))
                         .does(new Trimming(limits)));
     }
 
@@ -312,5 +326,28 @@ public final class Lists {
             sequence.save();
             return Reply.OK;
         }
+    }
+
+    // ---- Keyspace events ----
+
+    private static void announceTrim(Announcer run) {
+        Execution execution = run.execution();
+        if (run.hasWritten() || execution.transaction().exists(execution.key(1))) run.announce(KeyEvents.Type.LIST, "ltrim", 1);
+    }
+
+    /// The events of `LMOVE` and `BLMOVE`.
+    static void announceMove(Announcer run) {
+        announceMove(run, run.execution().says(3, "LEFT"), run.execution().says(4, "LEFT"));
+    }
+
+    static void announceMove(Announcer run, boolean fromLeft, boolean toLeft) {
+        if (!run.hasResult()) return;
+        run.announce(KeyEvents.Type.LIST, toLeft ? "lpush" : "rpush", 2);
+        run.announce(KeyEvents.Type.LIST, fromLeft ? "lpop" : "rpop", 1);
+    }
+
+    /// The event of `LMPOP` and `BLMPOP`.
+    static void announcePopFirst(Announcer run) {
+        run.announcePopped(KeyEvents.Type.LIST, run.hasOption("LEFT", 2) ? "lpop" : "rpop");
     }
 }

@@ -14,6 +14,7 @@ import io.quorate.core.collection.IntegerOrder;
 import io.quorate.core.collection.Walk;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Reply;
@@ -22,6 +23,7 @@ import io.quorate.core.command.element.Combining;
 import io.quorate.core.command.element.CountedKeys;
 import io.quorate.core.command.set.MemberSelection.Operation;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -131,6 +133,7 @@ public final class SetAlgebra {
                 .summary(summary)
                 .syntax("destination key [key ...]")
                 .examples("%set %set %set")
+                .announces(Events.ifStored(KeyEvents.Type.SET, name, 1))
                 .does(new Storing(limits, operation));
     }
 

@@ -13,8 +13,10 @@ import static io.quorate.core.command.KeyRange.Use.RW;
 import io.quorate.core.collection.Members;
 import io.quorate.core.collection.Shape;
 import io.quorate.core.collection.Traits;
+import io.quorate.core.command.Announcer;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Numbers;
@@ -24,6 +26,8 @@ import io.quorate.core.command.element.ElementCursor;
 import io.quorate.core.command.element.PickedMembers;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyChanges;
+import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -66,6 +70,7 @@ public final class Sets {
                         .summary("Adds members to a set and returns how many of them are new.")
                         .syntax("key member [member ...]")
                         .examples("%set %value", "%set %member %member")
+                        .announces(Events.ifResult(KeyEvents.Type.SET, "sadd"))
                         .does(Sets::add),
                 named("srem")
                         .arity(-3)
@@ -75,6 +80,7 @@ public final class Sets {
                         .summary("Removes members from a set and returns how many existed.")
                         .syntax("key member [member ...]")
                         .examples("%set %member")
+                        .announces(Events.ifResult(KeyEvents.Type.SET, "srem"))
                         .does(Sets::remove),
                 named("smove")
                         .arity(4)
@@ -84,6 +90,7 @@ public final class Sets {
                         .summary("Moves a member from one set to another.")
                         .syntax("source destination member")
                         .examples("%set %set %member")
+                        .announces(Events.of(Sets::announceMove).with(Events.NewKeys.OWN))
                         .does(Sets::move),
                 named("spop")
                         .arity(-2)
@@ -94,6 +101,7 @@ public final class Sets {
                         .summary("Removes random members from a set and returns them.")
                         .syntax("key [count]")
                         .examples("%set", "%set %count")
+                        .announces(Events.ifResult(KeyEvents.Type.SET, "spop"))
                         .does(Sets::pop));
     }
 
@@ -291,5 +299,17 @@ public final class Sets {
 
     private static Reply reply(List<Members.Member> members) {
         return new Reply.Members(names(members).stream().map(Reply::bulk).toList());
+    }
+
+    private static void announceMove(Announcer run) {
+        if (!run.hasResult() || !run.hasWritten()) return;
+        run.announce(KeyEvents.Type.SET, "srem", 1);
+        run.announceRemoved();
+        Key to = run.execution().key(2);
+        for (KeyChanges.Change change : run.changes()) {
+            if (!change.key().head().equals(to.head())) continue;
+            if (!change.existed()) run.announce(KeyEvents.Type.NEW, "new", to);
+            run.announce(KeyEvents.Type.SET, "sadd", to);
+        }
     }
 }

@@ -20,6 +20,7 @@ import io.quorate.core.collection.StreamEntries;
 import io.quorate.core.collection.StreamId;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Numbers;
@@ -142,7 +143,10 @@ public final class ConsumerGroups {
     }
 
     private static Command.Declaration named(String name, KeyRange.Use use) {
-        return Streams.named("xgroup|" + name).keys(KeyRange.one(2, RW, use));
+        return Streams.named("xgroup|" + name).keys(KeyRange.one(2, RW, use)).announces(Events.of(run -> {
+            // The reply to DELCONSUMER is the number of entries that were pending, which may be 0.
+            if (run.hasWritten()) run.announce(KeyEvents.Type.STREAM, "xgroup-" + name, 2);
+        }));
     }
 
     static Reply lines(List<String> text) {

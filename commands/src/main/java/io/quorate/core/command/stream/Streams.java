@@ -13,9 +13,11 @@ import static io.quorate.core.command.KeyRange.Use.UPDATE;
 import io.quorate.core.collection.Producer;
 import io.quorate.core.collection.StreamEntries;
 import io.quorate.core.collection.StreamId;
+import io.quorate.core.command.Announcer;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Encodings;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Refusal;
@@ -64,6 +66,7 @@ public final class Streams {
                                 "%stream * %member %value",
                                 "%stream %new-id %member %value",
                                 "%stream NOMKSTREAM MAXLEN 100 %new-id %member %value")
+                        .announces(Events.of(Streams::announceAdd))
                         .does(run -> add(run, encodings)),
                 named("xlen")
                         .arity(2)
@@ -103,6 +106,7 @@ public final class Streams {
                         .summary("Deletes entries by their ids and returns how many existed.")
                         .syntax("key id [id ...]")
                         .examples("%stream %id")
+                        .announces(Events.ifResult(KeyEvents.Type.STREAM, "xdel"))
                         .does(Streams::delete),
                 named("xtrim")
                         .arity(-4)
@@ -114,6 +118,7 @@ public final class Streams {
                                 + " nodes of 100 entries or 4 KiB.")
                         .syntax("key <MAXLEN | MINID> [= | ~] threshold [LIMIT count] [KEEPREF | DELREF | ACKED]")
                         .examples("%stream MAXLEN %count", "%stream MINID %id")
+                        .announces(Events.ifResult(KeyEvents.Type.STREAM, "xtrim"))
                         .does(run -> trim(run, encodings)),
                 named("xsetid")
                         .arity(-3)
@@ -122,6 +127,7 @@ public final class Streams {
                         .summary("Sets the id that the next entry must exceed.")
                         .syntax("key last-id [ENTRIESADDED entries-added] [MAXDELETEDID max-deleted-id]")
                         .examples("%stream %new-id")
+                        .announces(Events.ifResult(KeyEvents.Type.STREAM, "xsetid"))
                         .does(Streams::setLast));
     }
 
@@ -255,5 +261,9 @@ public final class Streams {
 
     private static Refusal tooLow(String than) {
         return new Refusal("ERR The ID specified in XSETID is smaller than " + than);
+    }
+
+    private static void announceAdd(Announcer run) {
+        if (run.hasWritten() && run.hasResult()) run.announce(KeyEvents.Type.STREAM, "xadd", 1);
     }
 }

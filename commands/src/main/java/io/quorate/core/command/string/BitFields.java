@@ -10,14 +10,17 @@ import static io.quorate.core.command.KeyRange.Use.RW;
 import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
 import io.quorate.core.collection.Blocks;
+import io.quorate.core.command.Announcer;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -84,6 +87,7 @@ public final class BitFields {
                         .syntax("key [GET encoding offset] [OVERFLOW <WRAP | SAT | FAIL>] [SET encoding offset value]"
                                 + " [INCRBY encoding offset increment]")
                         .examples("%string GET u8 0 INCRBY u4 %number %count")
+                        .announces(Events.of(BitFields::announce))
                         .does(run -> family.run(run, false)),
                 Bits.named("bitfield_ro")
                         .arity(-2)
@@ -231,5 +235,26 @@ public final class BitFields {
             if ((number >>> bits - 1 - i & 1) == 1) bytes[at / 8] |= (byte) mask;
             else bytes[at / 8] &= (byte) ~mask;
         }
+    }
+
+    private static void announce(Announcer run) {
+        if (run.hasWritten() && hasChangedField(run.execution(), run.reply())) run.announce(KeyEvents.Type.STRING, "setbit", 1);
+    }
+
+    /// True if `BITFIELD` has changed a field. In its reply null stands for a change that would have overflowed.
+    private static boolean hasChangedField(Execution execution, Reply reply) {
+        if (!(reply instanceof Reply.Array(List<Reply> results))) return false;
+        int result = 0;
+        for (int i = 2; i < execution.count(); ) {
+            if (execution.says(i, "OVERFLOW")) {
+                i += 2;
+                continue;
+            }
+            boolean isRead = execution.says(i, "GET");
+            if (!isRead && !(results.get(result) instanceof Reply.Null)) return true;
+            result++;
+            i += isRead ? 3 : 4;
+        }
+        return false;
     }
 }

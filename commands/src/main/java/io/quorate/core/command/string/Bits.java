@@ -13,6 +13,7 @@ import static io.quorate.core.command.KeyRange.Use.UPDATE;
 import io.quorate.core.collection.Blocks;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Numbers;
@@ -20,6 +21,7 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,7 @@ public final class Bits {
                                 + " zeros.")
                         .syntax("key offset value")
                         .examples("%string %number 1", "%string %number 0")
+                        .announces(Events.ifWritten(KeyEvents.Type.STRING, "setbit"))
                         .does(family::set),
                 named("getbit")
                         .arity(3)
@@ -91,6 +94,7 @@ public final class Bits {
                                         + " length.")
                         .syntax("operation destkey key [key ...]")
                         .examples("XOR %string %string %string", "NOT %string %string")
+                        .announces(Events.ifStored(KeyEvents.Type.STRING, "set", 2))
                         .does(Bits::combine));
     }
 

@@ -14,6 +14,7 @@ import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Numbers;
@@ -73,6 +74,7 @@ public final class ConditionalStrings {
                         .examples(
                                 "2 %string %value %string %value EX %seconds",
                                 "2 %string %value %string %value XX KEEPTTL")
+                        .announces(Events.NONE.with(Events.NewKeys.EACH_IN_TURN))
                         .does(ConditionalStrings::setAll));
     }
 

@@ -8,6 +8,7 @@ import static io.quorate.core.command.KeyRange.Use.RW;
 import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Numbers;
@@ -16,6 +17,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.command.number.ExtendedFloat;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,24 +32,28 @@ public final class Counting {
                         .summary("Increments a number by 1; a key that does not exist counts as 0.")
                         .syntax("key")
                         .examples("%counter")
+                        .announces(Events.ifWritten(KeyEvents.Type.STRING, "incrby"))
                         .does(run -> add(run, 1)),
                 named("decr")
                         .arity(2)
                         .summary("Decrements a number by 1; a key that does not exist counts as 0.")
                         .syntax("key")
                         .examples("%counter")
+                        .announces(Events.ifWritten(KeyEvents.Type.STRING, "incrby"))
                         .does(run -> add(run, -1)),
                 named("incrby")
                         .arity(3)
                         .summary("Increments a number; a key that does not exist counts as 0.")
                         .syntax("key increment")
                         .examples("%counter %count")
+                        .announces(Events.ifWritten(KeyEvents.Type.STRING, "incrby"))
                         .does(run -> add(run, run.integer(2))),
                 named("decrby")
                         .arity(3)
                         .summary("Decrements a number; a key that does not exist counts as 0.")
                         .syntax("key decrement")
                         .examples("%counter %count")
+                        .announces(Events.ifWritten(KeyEvents.Type.STRING, "incrby"))
                         .does(Counting::decrby),
                 named("incrbyfloat")
                         .arity(3)
@@ -55,6 +61,7 @@ public final class Counting {
                         .summary("Increments an 80-bit floating point number; a key that does not exist counts as 0.")
                         .syntax("key increment")
                         .examples("%counter %count")
+                        .announces(Events.ifWritten(KeyEvents.Type.STRING, "incrbyfloat"))
                         .does(Counting::incrbyfloat));
     }
 

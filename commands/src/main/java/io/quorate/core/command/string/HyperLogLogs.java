@@ -13,12 +13,14 @@ import static io.quorate.core.command.KeyRange.Use.RW;
 import io.quorate.core.collection.Blocks;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Encodings;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import java.util.EnumSet;
 import java.util.List;
 
@@ -36,6 +38,7 @@ public final class HyperLogLogs {
                         .summary("Counts elements; returns 1 if the estimate may have changed, else 0.")
                         .syntax("key [element [element ...]]")
                         .examples("%hll %value", "%hll %member %member")
+                        .announces(Events.ifResult(KeyEvents.Type.STRING, "pfadd"))
                         .does(run -> add(run, encodings)),
                 named("pfcount")
                         .arity(-2)
@@ -61,6 +64,7 @@ public final class HyperLogLogs {
                         .summary("Adds what other keys have counted to a key.")
                         .syntax("destkey [sourcekey [sourcekey ...]]")
                         .examples("%hll %hll %hll")
+                        .announces(Events.ifResult(KeyEvents.Type.STRING, "pfadd"))
                         .does(run -> merge(run, encodings)));
     }
 

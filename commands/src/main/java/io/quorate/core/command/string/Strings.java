@@ -13,8 +13,10 @@ import static io.quorate.core.command.KeyRange.Use.RW;
 import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
 import io.quorate.core.collection.Blocks;
+import io.quorate.core.command.Announcer;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Refusal;
@@ -23,6 +25,7 @@ import io.quorate.core.command.expiry.Deadlines;
 import io.quorate.core.command.scatter.KeysApart;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyChanges;
 import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -79,6 +82,7 @@ public final class Strings {
                                 "%string %value NX EX %seconds",
                                 "%string %value XX GET KEEPTTL",
                                 "%counter %number IFNE %number")
+                        .announces(Events.of(run -> announceSet(run, hasDeadlineOption(run))))
                         .does(Strings::set),
                 named("getex")
                         .arity(-2)
@@ -90,6 +94,7 @@ public final class Strings {
                         .syntax("key [EX seconds | PX milliseconds | EXAT unix-time-seconds | "
                                 + "PXAT unix-time-milliseconds | PERSIST]")
                         .examples("%string PX %millis", "%string PERSIST")
+                        .announces(Events.of(Strings::announceGetex))
                         .does(Strings::getex),
                 named("getdel")
                         .arity(2)
@@ -108,6 +113,7 @@ public final class Strings {
                         .summary("Sets a key to a value and returns the old value.")
                         .syntax("key value")
                         .examples("%string %value")
+                        .announces(Events.of(run -> announceSet(run, false)))
                         .does(Strings::getset),
                 named("setnx")
                         .arity(3)
@@ -117,6 +123,7 @@ public final class Strings {
                         .summary("Sets a key to a value if the key does not exist.")
                         .syntax("key value")
                         .examples("%string %value")
+                        .announces(Events.of(run -> announceSet(run, false)))
                         .does(Strings::setnx),
                 named("setex")
                         .arity(4)
@@ -127,6 +134,7 @@ public final class Strings {
                         .summary("Sets a key to a value that expires after a number of seconds.")
                         .syntax("key seconds value")
                         .examples("%string %seconds %value")
+                        .announces(Events.of(run -> announceSet(run, true)))
                         .does(run -> setExpiring(run, Deadlines.Form.SECONDS_FROM_NOW, "setex")),
                 named("psetex")
                         .arity(4)
@@ -137,6 +145,7 @@ public final class Strings {
                         .summary("Sets a key to a value that expires after a number of milliseconds.")
                         .syntax("key milliseconds value")
                         .examples("%string %millis %value")
+                        .announces(Events.of(run -> announceSet(run, true)))
                         .does(run -> setExpiring(run, Deadlines.Form.MILLIS_FROM_NOW, "psetex")));
     }
 
@@ -151,6 +160,7 @@ public final class Strings {
                         .summary("Appends bytes to a value; a key that does not exist counts as empty.")
                         .syntax("key value")
                         .examples("%string %value")
+                        .announces(Events.ifWritten(KeyEvents.Type.STRING, "append"))
                         .does(this::append),
                 named("strlen")
                         .arity(2)
@@ -171,6 +181,7 @@ public final class Strings {
                                 + " with zero bytes.")
                         .syntax("key offset value")
                         .examples("%string %number %value")
+                        .announces(Events.ifWritten(KeyEvents.Type.STRING, "setrange"))
                         .does(this::setrange),
                 named("getrange")
                         .arity(4)
@@ -218,6 +229,7 @@ public final class Strings {
                         .summary("Sets several keys to values, all at the same moment.")
                         .syntax("key value [key value ...]")
                         .examples("%string %value %string %value")
+                        .announces(Events.NONE.with(Events.NewKeys.EACH_IN_TURN))
                         .does(Strings::mset),
                 named("msetnx")
                         .arity(-3)
@@ -228,6 +240,7 @@ public final class Strings {
                         .summary("Sets several keys to values if none of the keys exists.")
                         .syntax("key value [key value ...]")
                         .examples("%string %value %string %value")
+                        .announces(Events.NONE.with(Events.NewKeys.EACH_IN_TURN))
                         .does(Strings::msetnx));
     }
 
@@ -402,5 +415,24 @@ public final class Strings {
         if (offset > valueBytesMax - length) {
             throw new Refusal("ERR string exceeds maximum allowed size (proto-max-bulk-len)");
         }
+    }
+
+    // ---- Keyspace events ----
+
+    private static boolean hasDeadlineOption(Announcer run) {
+        return run.hasOption("EX", 3) || run.hasOption("PX", 3) || run.hasOption("EXAT", 3) || run.hasOption("PXAT", 3);
+    }
+
+    private static void announceSet(Announcer run, boolean expires) {
+        for (KeyChanges.Change change : run.changes()) {
+            if (!change.exists()) continue;
+            run.announce(KeyEvents.Type.STRING, "set", change.key());
+            if (expires) run.announce(KeyEvents.Type.GENERIC, "expire", change.key());
+        }
+    }
+
+    private static void announceGetex(Announcer run) {
+        if (!run.hasWritten() || run.hasRemoved()) return;
+        run.announce(KeyEvents.Type.GENERIC, run.hasOption("PERSIST", 2) ? "persist" : "expire", 1);
     }
 }

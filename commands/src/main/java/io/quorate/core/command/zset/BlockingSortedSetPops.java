@@ -5,11 +5,13 @@ import static io.quorate.core.command.Command.Flag.FAST;
 import io.quorate.core.collection.Ranking;
 import io.quorate.core.collection.Scored;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.Blocking;
 import io.quorate.core.command.element.BlockingPops;
 import io.quorate.core.store.Head;
+import io.quorate.core.store.KeyEvents;
 import java.util.List;
 
 /// Commands that remove members from sorted sets, and wait for some while there are none: see [Blocking].
@@ -25,6 +27,7 @@ final class BlockingSortedSetPops {
                         .summary("Removes the member with the lowest score of the first sorted set that is not empty,"
                                 + " and returns it with its key; waits for a member if there is none.")
                         .examples("%zset %zset %timeout")
+                        .announces(Events.ifPopped(KeyEvents.Type.SORTED_SET, "zpopmin"))
                         .does(run -> popSortedSet(run, true)),
                 BlockingPops.popAny(SortedSets.named("bzpopmax"))
                         .flags(FAST)
@@ -33,6 +36,7 @@ final class BlockingSortedSetPops {
                         .summary("Removes the member with the highest score of the first sorted set that is not empty,"
                                 + " and returns it with its key; waits for a member if there is none.")
                         .examples("%zset %timeout")
+                        .announces(Events.ifPopped(KeyEvents.Type.SORTED_SET, "zpopmax"))
                         .does(run -> popSortedSet(run, false)),
                 BlockingPops.popSome(SortedSets.named("bzmpop"))
                         .complexity("O(K)+O(M*log(N)) where K is the number of keys, N the size of the sorted set and M"
@@ -41,6 +45,7 @@ final class BlockingSortedSetPops {
                                 + " them with its key; waits for a member if there is none.")
                         .syntax("timeout numkeys key [key ...] <MIN | MAX> [COUNT count]")
                         .examples("%timeout 2 %zset %zset MAX COUNT %count")
+                        .announces(Events.of(SortedSets::announcePopFirst))
                         .does(run -> {
                             long millis = Blocking.seconds(run, 1);
                             return BlockingPops.orWait(run, SortedSets.popFirst(run, 2), Head.SORTED_SET, millis);

@@ -15,6 +15,7 @@ import io.quorate.core.collection.Scored;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Refusal;
@@ -27,6 +28,7 @@ import io.quorate.core.command.zset.ScoredSelection.Aggregate;
 import io.quorate.core.command.zset.ScoredSelection.Kind;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -122,6 +124,7 @@ public final class SortedSetAlgebra {
                 .summary("Stores the " + what(kind) + " as a new sorted set, and returns their number.")
                 .syntax("destination numkeys key [key ...]" + options(kind))
                 .examples("%zset 2 %zset %zset")
+                .announces(Events.ifStored(KeyEvents.Type.SORTED_SET, name, 1))
                 .does(new Storing(limits, name, kind));
     }
 

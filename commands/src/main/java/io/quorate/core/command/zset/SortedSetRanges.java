@@ -17,12 +17,14 @@ import io.quorate.core.collection.Scored;
 import io.quorate.core.collection.Walk;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.Building;
 import io.quorate.core.command.zset.ScoreRange.By;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import io.quorate.core.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,6 +62,7 @@ public final class SortedSetRanges {
                         .summary("Stores the members of a range as a new sorted set, and returns their number.")
                         .syntax("dst src min max [BYSCORE | BYLEX] [REV] [LIMIT offset count]")
                         .examples("%zset %zset 0 %number")
+                        .announces(Events.ifStored(KeyEvents.Type.SORTED_SET, "zrangestore", 1))
                         .does(new Storing(limits)));
     }
 
@@ -156,6 +159,7 @@ public final class SortedSetRanges {
                             case SCORE -> "%zset -inf %number";
                             case NAME -> "%lex - [%member";
                         })
+                .announces(Events.ifResult(KeyEvents.Type.SORTED_SET, name))
                 .does(new Removing(limits, by));
     }
 

@@ -14,8 +14,10 @@ import static io.quorate.core.command.KeyRange.Use.UPDATE;
 import io.quorate.core.collection.Bound;
 import io.quorate.core.collection.Ranking;
 import io.quorate.core.collection.Scored;
+import io.quorate.core.command.Announcer;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Numbers;
@@ -28,6 +30,7 @@ import io.quorate.core.command.number.RealText;
 import io.quorate.core.command.number.Scores;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -64,6 +67,7 @@ public final class SortedSets {
                         .examples(
                                 "%zset %number %value",
                                 "%zset %number %member", "%zset GT CH %number %member", "%lex 0 %value")
+                        .announces(Events.of(SortedSets::announceAdd))
                         .does(run -> new ScoreUpdate(run).carryOut()),
                 named("zincrby")
                         .arity(4)
@@ -74,6 +78,7 @@ public final class SortedSets {
                         .summary("Increments the score of a member; a member that does not exist counts as 0.")
                         .syntax("key increment member")
                         .examples("%zset %count %member")
+                        .announces(Events.ifWritten(KeyEvents.Type.SORTED_SET, "zincr"))
                         .does(SortedSets::increment),
                 named("zrem")
                         .arity(-3)
@@ -84,6 +89,7 @@ public final class SortedSets {
                         .summary("Removes members from a sorted set and returns how many existed.")
                         .syntax("key member [member ...]")
                         .examples("%zset %member")
+                        .announces(Events.ifResult(KeyEvents.Type.SORTED_SET, "zrem"))
                         .does(SortedSets::remove),
                 named("zmpop")
                         .arity(-4)
@@ -96,12 +102,15 @@ public final class SortedSets {
                                 + " them with its key.")
                         .syntax("numkeys key [key ...] <MIN | MAX> [COUNT count]")
                         .examples("2 %zset %zset MIN COUNT %count")
+                        .announces(Events.of(SortedSets::announcePopFirst))
                         .does(run -> popFirst(run, 1)),
                 pop("zpopmin", "Removes the members with the lowest scores from a sorted set and returns them.")
                         .examples("%zset", "%zset %count")
+                        .announces(Events.ifResult(KeyEvents.Type.SORTED_SET, "zpopmin"))
                         .does(run -> pop(run, true)),
                 pop("zpopmax", "Removes the members with the highest scores from a sorted set and returns them.")
                         .examples("%zset", "%zset %count")
+                        .announces(Events.ifResult(KeyEvents.Type.SORTED_SET, "zpopmax"))
                         .does(run -> pop(run, false)));
     }
 
@@ -352,5 +361,16 @@ public final class SortedSets {
             if (withScores) flat.add(new Reply.Real(scored.score()));
         }
         return flat;
+    }
+
+    // ---- Keyspace events ----
+
+    private static void announceAdd(Announcer run) {
+        if (run.hasWritten()) run.announce(KeyEvents.Type.SORTED_SET, run.hasOption("INCR", 2) ? "zincr" : "zadd", 1);
+    }
+
+    /// The event of `ZMPOP` and `BZMPOP`.
+    static void announcePopFirst(Announcer run) {
+        run.announcePopped(KeyEvents.Type.SORTED_SET, run.hasOption("MIN", 2) ? "zpopmin" : "zpopmax");
     }
 }
