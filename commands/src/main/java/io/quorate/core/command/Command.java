@@ -1,5 +1,7 @@
 package io.quorate.core.command;
 
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -21,6 +23,7 @@ import java.util.function.Supplier;
 /// @param categories ACL categories that do not follow from the flags: see [#aclCategories()]
 /// @param tips hints for clients and proxies, as Redis names them
 /// @param events the keyspace events that it causes
+/// @param leaderless how tables without leaders treat it
 /// @param docs documentation for users
 /// @param isScripting true for the commands that run or manage scripts and functions
 /// @param subcommands empty unless the command is a container
@@ -38,6 +41,7 @@ public record Command(
         Set<Category> categories,
         List<String> tips,
         Events events,
+        Leaderless leaderless,
         CommandDocs docs,
         boolean isScripting,
         List<Command> subcommands,
@@ -295,6 +299,11 @@ public record Command(
         private final EnumSet<Category> categories = EnumSet.noneOf(Category.class);
         private final List<String> tips = new ArrayList<>();
         private Events events = Events.NONE;
+        private Way way = Way.NONE;
+        private Optional<Reason> reason = Optional.empty();
+        private int type;
+        private ElementNames elements = ElementNames.NONE;
+        private OptionWords options = OptionWords.NONE;
         private String group = "generic";
         private String since = "1.0.0";
         private String complexity = "O(1)";
@@ -413,6 +422,36 @@ public record Command(
             return this;
         }
 
+        /// Lets tables without leaders carry the command out.
+        public Declaration leaderless(Way value) {
+            way = value;
+            return this;
+        }
+
+        /// Has tables without leaders refuse the command.
+        public Declaration needsLeader(Reason value) {
+            reason = Optional.of(value);
+            return this;
+        }
+
+        /// @param value see [Leaderless#type]
+        public Declaration collection(int value) {
+            type = value;
+            return this;
+        }
+
+        /// @param value see [Leaderless#elements]
+        public Declaration elements(ElementNames value) {
+            elements = value;
+            return this;
+        }
+
+        /// @param value see [Leaderless#options]
+        public Declaration options(OptionWords value) {
+            options = value;
+            return this;
+        }
+
         /// Ends the declaration.
         public Command does(Body body) {
             return new Command(
@@ -426,6 +465,7 @@ public record Command(
                     Collections.unmodifiableSet(categories.clone()),
                     List.copyOf(tips),
                     events,
+                    new Leaderless(way, reason, type, elements, options),
                     new CommandDocs(group, since, complexity, summary, syntax, examples, deprecation),
                     group.equals("scripting"),
                     List.copyOf(subcommands),

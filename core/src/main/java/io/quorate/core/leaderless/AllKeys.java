@@ -1,7 +1,8 @@
 package io.quorate.core.leaderless;
 
-import io.quorate.core.bulk.PageRequest;
+import io.quorate.core.command.Execution;
 import io.quorate.core.command.Glob;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.keyspace.ScanRequest;
 import io.quorate.core.merge.Cell;
@@ -12,10 +13,10 @@ import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.TooLargeException;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,15 +37,14 @@ final class AllKeys {
         this.strings = strings;
     }
 
-    Map<String, LeaderlessCommands.Body> bodies() {
-        Map<String, LeaderlessCommands.Body> bodies = new TreeMap<>();
-        bodies.put("dbsize", this::count);
-        bodies.put("scan", this::scan);
-        bodies.put(PageRequest.COMMAND, request -> CellPages.read(request, strings));
-        bodies.put("keys", this::list);
-        bodies.put("randomkey", this::pick);
-        bodies.put("flushall", this::clear);
-        bodies.put("flushdb", this::clear);
+    Map<Way, LeaderlessCommands.Body> bodies() {
+        Map<Way, LeaderlessCommands.Body> bodies = new EnumMap<>(Way.class);
+        bodies.put(Way.COUNT_KEYS, this::count);
+        bodies.put(Way.SCAN_KEYS, this::scan);
+        bodies.put(Way.PAGE, request -> CellPages.read(request, strings));
+        bodies.put(Way.LIST_KEYS, this::list);
+        bodies.put(Way.PICK_KEY, this::pick);
+        bodies.put(Way.FLUSH, this::clear);
         return bodies;
     }
 
@@ -130,7 +130,7 @@ final class AllKeys {
 
     private void list(Request request) {
         var glob = new Glob(request.arguments[1]);
-        boolean isAll = Conditions.is(request.arguments[1], "*");
+        boolean isAll = Execution.says(request.arguments[1], "*");
         List<Reply> found = new ArrayList<>();
         long[] bytes = {0};
         Each each = (key, type, place) -> {

@@ -4,6 +4,7 @@ import io.quorate.core.collection.RankedList;
 import io.quorate.core.collection.Scored;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.ElementCursor;
@@ -15,10 +16,10 @@ import io.quorate.core.store.Head;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.TooLargeException;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /// Commands about all elements of a hash, set or sorted set where values merge by type. They read the elements page by
@@ -43,30 +44,20 @@ final class Elements {
         this.named = named;
     }
 
-    Map<String, LeaderlessCommands.Body> bodies() {
-        Map<String, LeaderlessCommands.Body> bodies = new TreeMap<>();
-        bodies.put("hlen", request -> count(request, Head.HASH));
-        bodies.put("scard", request -> count(request, Head.SET));
-        bodies.put("zcard", request -> count(request, Head.SORTED_SET));
-        bodies.put("smembers", request -> list(request, Head.SET, Element::name, Reply.Members::new));
-        bodies.put("hkeys", request -> list(request, Head.HASH, Element::name, Reply::array));
-        bodies.put("hvals", request -> list(request, Head.HASH, Element::value, Reply::array));
-        bodies.put("hgetall", this::listHash);
-        bodies.put("srandmember", request -> pick(request, Head.SET));
-        bodies.put("hrandfield", request -> pick(request, Head.HASH));
-        bodies.put("zrandmember", request -> pick(request, Head.SORTED_SET));
-        bodies.put("sscan", request -> scan(request, Head.SET));
-        bodies.put("hscan", request -> scan(request, Head.HASH));
-        bodies.put("zscan", request -> scan(request, Head.SORTED_SET));
-        for (String name :
-                List.of("zrange", "zrevrange", "zrangebyscore", "zrevrangebyscore", "zrangebylex", "zrevrangebylex")) {
-            bodies.put(name, this::range);
-        }
-        for (String name : List.of("zremrangebyrank", "zremrangebyscore", "zremrangebylex")) {
-            bodies.put(name, this::removeRange);
-        }
-        for (String name : List.of("zcount", "zlexcount")) bodies.put(name, this::countRange);
-        for (String name : List.of("zrank", "zrevrank")) bodies.put(name, this::rank);
+    Map<Way, LeaderlessCommands.Body> bodies() {
+        Map<Way, LeaderlessCommands.Body> bodies = new EnumMap<>(Way.class);
+        bodies.put(Way.COUNT, request -> count(request, request.type()));
+        bodies.put(Way.LIST_MEMBERS, request -> list(request, Head.SET, Element::name, Reply.Members::new));
+        bodies.put(Way.LIST_FIELDS, request -> list(request, Head.HASH, Element::name, Reply::array));
+        bodies.put(Way.LIST_VALUES, request -> list(request, Head.HASH, Element::value, Reply::array));
+        bodies.put(Way.LIST_PAIRS, this::listHash);
+        bodies.put(Way.PICK, request -> pick(request, request.type()));
+        bodies.put(Way.SCAN, request -> scan(request, request.type()));
+        bodies.put(Way.RANGE, this::range);
+        bodies.put(Way.REMOVE_RANGE, this::removeRange);
+        bodies.put(Way.COUNT_RANGE, this::countRange);
+        bodies.put(Way.RANK, request -> rank(request, false));
+        bodies.put(Way.REVERSE_RANK, request -> rank(request, true));
         return bodies;
     }
 
@@ -241,8 +232,7 @@ final class Elements {
     }
 
     /// `ZRANK` and `ZREVRANK`: the reply for the member alone, with the number of members in front of it.
-    private void rank(Request request) {
-        boolean isReversed = request.command.name().equals("zrevrank");
+    private void rank(Request request, boolean isReversed) {
         named.trial(request, outcome -> {
             Double score = outcome.isError()
                     ? null

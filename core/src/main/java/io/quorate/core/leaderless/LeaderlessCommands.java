@@ -3,14 +3,15 @@ package io.quorate.core.leaderless;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Leaderless;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Reply;
-import io.quorate.core.command.table.Lateness;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.table.Conflict;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /// Carries out clients' commands on tables without leaders.
@@ -40,12 +41,12 @@ public final class LeaderlessCommands {
     }
 
     private final CommandTable commands;
-    /// The commands that are carried out, by name, where the last write wins.
-    private final Map<String, Body> ofLastWrite = new TreeMap<>();
+    /// The ways in which commands are carried out where the last write wins.
+    private final Map<Way, Body> ofLastWrite = new EnumMap<>(Way.class);
     /// As above, where siblings are kept.
-    private final Map<String, Body> ofSiblings = new TreeMap<>();
+    private final Map<Way, Body> ofSiblings = new EnumMap<>(Way.class);
     /// As above, where values merge by type.
-    private final Map<String, Body> ofMerged = new TreeMap<>();
+    private final Map<Way, Body> ofMerged = new EnumMap<>(Way.class);
 
     private long runCount;
 
@@ -73,10 +74,10 @@ public final class LeaderlessCommands {
         ofMerged.putAll(new Elements(trial, named).bodies());
         ofMerged.putAll(new Together(trial).bodies());
         ofMerged.putAll(new AllKeys(trial, null).bodies());
-        for (Conflict conflict : Conflict.values()) bodies(conflict).put(Lateness.NAME, CellLateness::read);
+        for (Conflict conflict : Conflict.values()) bodies(conflict).put(Way.LATENESS, CellLateness::read);
     }
 
-    private Map<String, Body> bodies(Conflict conflict) {
+    private Map<Way, Body> bodies(Conflict conflict) {
         return switch (conflict) {
             case LWW -> ofLastWrite;
             case SIBLINGS -> ofSiblings;
@@ -105,7 +106,7 @@ public final class LeaderlessCommands {
             then.accept(Reply.error(Errors.unknownSubcommand(command.name(), request[1])));
             return;
         }
-        Body body = bodies(terms.conflict()).get(command.name());
+        Body body = bodies(terms.conflict()).get(command.leaderless().way());
         if (body == null) {
             String why = refusal(command, terms.conflict())
                     .orElseThrow(() -> new IllegalArgumentException(command.name() + " is not about keys"));
@@ -120,7 +121,7 @@ public final class LeaderlessCommands {
     ///
     /// @param command resolved, if it has subcommands
     public boolean carriesOut(Command command, Conflict conflict) {
-        return bodies(conflict).containsKey(command.name());
+        return bodies(conflict).containsKey(command.leaderless().way());
     }
 
     /// The error with which a command is refused, whatever its arguments.
@@ -130,16 +131,16 @@ public final class LeaderlessCommands {
     public Optional<String> refusal(Command command, Conflict conflict) {
         String name = command.name();
         if (carriesOut(command, conflict)) return Optional.empty();
-        Reason reason = Reason.of(name);
-        if (reason != null) {
-            return Optional.of("ERR '" + name + "' " + reason.text() + ": use a table with replication=log");
+        Leaderless declared = command.leaderless();
+        if (declared.reason().isPresent()) {
+            return Optional.of("ERR '" + name + "' " + declared.reason().get().text() + ": use a table with replication=log");
         }
-        if (ofMerged.containsKey(name)) {
+        if (ofMerged.containsKey(declared.way())) {
             return Optional.of(
                     "ERR '" + name + "' is for values that merge by type, and here a key has a string that is"
                             + " set as a whole: use a table with conflict=crdt or replication=log");
         }
-        return ofSiblings.containsKey(name) ? Optional.of(Siblings.needsSiblings(name)) : Optional.empty();
+        return ofSiblings.containsKey(declared.way()) ? Optional.of(Siblings.needsSiblings(name)) : Optional.empty();
     }
 
     /// Removes elements of keys whose deadlines have passed, in some keys of a partition whose values merge by

@@ -1,5 +1,6 @@
 package io.quorate.core.leaderless;
 
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Reply;
 import io.quorate.core.merge.Cell;
 import io.quorate.core.merge.Dotted;
@@ -11,6 +12,7 @@ import io.quorate.core.store.RowKey;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,18 +31,15 @@ final class MergedKeys {
         this.trial = trial;
     }
 
-    Map<String, LeaderlessCommands.Body> bodies() {
-        Map<String, LeaderlessCommands.Body> bodies = new TreeMap<>();
-        for (String name : WholeValues.READING) bodies.put(name, this::read);
-        for (String name : List.of("exists", "touch", "type", "ttl", "pttl", "expiretime", "pexpiretime")) {
-            bodies.put(name, this::look);
-        }
-        for (String name : List.of("set", "setex", "psetex", "mset")) bodies.put(name, this::set);
-        for (String name : List.of("incr", "decr", "incrby", "decrby", "incrbyfloat")) bodies.put(name, this::add);
-        for (String name : List.of("del", "unlink")) bodies.put(name, this::delete);
-        for (String name : List.of("expire", "pexpire", "expireat", "pexpireat", "persist")) {
-            bodies.put(name, this::expire);
-        }
+    Map<Way, LeaderlessCommands.Body> bodies() {
+        Map<Way, LeaderlessCommands.Body> bodies = new EnumMap<>(Way.class);
+        bodies.put(Way.READ, this::read);
+        bodies.put(Way.READ_DEADLINE, this::look);
+        bodies.put(Way.LOOK, this::look);
+        bodies.put(Way.SET, this::set);
+        bodies.put(Way.INCREMENT, this::add);
+        bodies.put(Way.DELETE, this::delete);
+        bodies.put(Way.EXPIRE, this::expire);
         return bodies;
     }
 
@@ -183,7 +182,7 @@ final class MergedKeys {
     /// Sets strings, in place of whatever the keys hold.
     private void set(Request request) {
         trial.checked(request);
-        Conditions.refuseIn(request);
+        request.refuseConditions();
         List<KeyRows> keys = keysOf(request);
         request.refresh(
                 rangesOf(keys),
@@ -302,7 +301,7 @@ final class MergedKeys {
 
     private void expire(Request request) {
         trial.checked(request);
-        Conditions.refuseIn(request);
+        request.refuseConditions();
         exactStates(request, states -> {
             Trial.Outcome outcome = trial(request, states);
             List<Trial.Change> changes = outcome.changes();

@@ -1,5 +1,6 @@
 package io.quorate.core.leaderless;
 
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Reply;
 import io.quorate.core.merge.Cell;
 import io.quorate.core.merge.Dotted;
@@ -7,6 +8,7 @@ import io.quorate.core.merge.Stamp;
 import io.quorate.core.quorum.Copy;
 import io.quorate.core.store.RowKey;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,16 +38,12 @@ final class NamedElements {
         this.witnesses = witnesses;
     }
 
-    Map<String, LeaderlessCommands.Body> bodies() {
-        Map<String, LeaderlessCommands.Body> bodies = new TreeMap<>();
-        for (String name :
-                List.of("hget", "hmget", "hstrlen", "hexists", "sismember", "smismember", "zscore", "zmscore")) {
-            bodies.put(name, this::read);
-        }
-        for (String name : List.of("hset", "hmset", "hincrby", "hincrbyfloat", "sadd", "zadd", "zincrby")) {
-            bodies.put(name, this::change);
-        }
-        for (String name : List.of("hdel", "srem", "zrem")) bodies.put(name, this::change);
+    Map<Way, LeaderlessCommands.Body> bodies() {
+        Map<Way, LeaderlessCommands.Body> bodies = new EnumMap<>(Way.class);
+        bodies.put(Way.READ_NAMED, this::read);
+        bodies.put(Way.CHANGE_NAMED, this::change);
+        bodies.put(Way.ADD_NAMED, this::change);
+        bodies.put(Way.INCREMENT_NAMED, this::change);
         return bodies;
     }
 
@@ -66,9 +64,8 @@ final class NamedElements {
     }
 
     private static SortedMap<RowKey, byte[]> namesIn(Request request, KeyRows key) {
-        Names names = Names.of(request);
         SortedMap<RowKey, byte[]> rows = new TreeMap<>();
-        for (byte[] name : names.in(request.arguments)) rows.put(key.element(names.type(), name), name);
+        for (byte[] name : request.elements()) rows.put(key.element(request.type(), name), name);
         return rows;
     }
 
@@ -81,7 +78,7 @@ final class NamedElements {
     /// Runs a request on the elements that it names.
     void trial(Request request, Consumer<Trial.Outcome> next) {
         var key = new KeyRows(request.arguments[1]);
-        int type = Names.of(request).type();
+        int type = request.type();
         SortedMap<RowKey, byte[]> names = namesIn(request, key);
         RowKey witness = witnesses.of(key, type);
         SortedSet<RowKey> rows = new TreeSet<>(names.keySet());
@@ -130,9 +127,9 @@ final class NamedElements {
     // ---- Writes ----
 
     private void change(Request request) {
-        if (Conditions.in(request) != null) {
+        if (request.condition() != null) {
             trial.checked(request);
-            Conditions.refuseIn(request);
+            request.refuseConditions();
         }
         var change = new Change(request);
         if (change.witness == null) change.begin();
@@ -185,16 +182,16 @@ final class NamedElements {
     private final class Change {
         private final Request request;
         private final KeyRows key;
-        private final Names names;
+        private final int type;
         private final SortedMap<RowKey, byte[]> elements;
         private final @Nullable RowKey witness;
 
         Change(Request request) {
             this.request = request;
             key = new KeyRows(request.arguments[1]);
-            names = Names.of(request);
+            type = request.type();
             elements = namesIn(request, key);
-            witness = witnesses.of(key, names.type());
+            witness = witnesses.of(key, type);
         }
 
         /// Carries the command out on the named rows alone, if an element that was seen before is still there.
@@ -216,7 +213,7 @@ final class NamedElements {
 
         /// True if the command need not read before it writes: a new member merges with whatever others have.
         boolean isAtOnce(RowKey seen) {
-            return request.command.name().equals("sadd")
+            return request.way() == Way.ADD_NAMED
                     && request.terms.r() > 1
                     && elements.size() <= AT_ONCE_MAX
                     && elements.keySet().stream()
@@ -284,7 +281,7 @@ final class NamedElements {
         }
 
         void begin() {
-            if (witness != null) witnesses.forget(key, names.type());
+            if (witness != null) witnesses.forget(key, type);
             List<Range> ranges = new ArrayList<>(List.of(KeyState.range(key)));
             for (RowKey row : elements.keySet()) ranges.add(Range.of(row));
             request.refresh(
@@ -308,10 +305,10 @@ final class NamedElements {
                 if (cells.get(row) instanceof Dotted cell && isThere(cell)) known.add(new Element(name, cell));
             });
             KeyState other = known.isEmpty() && !hasType ? stateWithout(cells) : null;
-            Trial.Outcome outcome = trial(request, names.type(), other, known);
+            Trial.Outcome outcome = trial(request, type, other, known);
             if (outcome.isError()) return outcome.reply();
-            Element.Values values = Element.read(outcome.transaction(), key.key, names.type());
-            boolean areCounted = names.areCounted(request);
+            Element.Values values = Element.read(outcome.transaction(), key.key, type);
+            boolean areCounted = request.way() == Way.INCREMENT_NAMED || request.hasOption("INCR");
             elements.forEach((row, name) -> {
                 byte[] value = values.of(name);
                 if (value == null) request.at.edits().remove(cells, row);
@@ -326,7 +323,7 @@ final class NamedElements {
             long now = request.at.now();
             Range first = KeyState.range(key);
             SortedMap<RowKey, Cell> rows = cells.page(first.from(), first.to(), first.rowsMax());
-            Range own = firstOf(key, names.type());
+            Range own = firstOf(key, type);
             if (KeyState.typeOf(key, rows.subMap(own.from(), own.to()), Deadline.NONE, now) != 0) return null;
             boolean isWhole = rows.size() < first.rowsMax();
             if (!isWhole

@@ -2,6 +2,8 @@ package io.quorate.core.leaderless;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
@@ -15,11 +17,13 @@ import io.quorate.core.time.HybridTime;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// A request in progress.
 final class Request {
@@ -55,6 +59,38 @@ final class Request {
         this.at = at;
         this.seed = seed;
         this.then = then;
+    }
+
+    Way way() {
+        return command.leaderless().way();
+    }
+
+    /// The type of the collection that the command is about.
+    int type() {
+        return command.leaderless().type();
+    }
+
+    /// The elements that the arguments name.
+    List<byte[]> elements() {
+        return command.leaderless().elements().in(arguments, command.leaderless().options());
+    }
+
+    boolean hasOption(String word) {
+        return command.leaderless().options().has(arguments, word);
+    }
+
+    /// The first option that makes the write depend on what its key holds; null if there is none.
+    @Nullable
+    String condition() {
+        return command.leaderless().options().conditionIn(arguments);
+    }
+
+    /// Refuses a valid request that has a [#condition], because replicas may decide differently about it.
+    void refuseConditions() {
+        String word = condition();
+        if (word == null) return;
+        throw new Refusal("ERR " + command.name().toUpperCase(Locale.ROOT) + " with " + word + " "
+                + Reason.NEWEST.text() + ": use a table with replication=log");
     }
 
     /// Milliseconds since 1970.

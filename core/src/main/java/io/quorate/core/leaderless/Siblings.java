@@ -3,6 +3,7 @@ package io.quorate.core.leaderless;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.merge.Cell;
@@ -16,10 +17,10 @@ import io.quorate.core.store.RowKey;
 import io.quorate.core.time.HybridTime;
 import io.quorate.core.wire.MalformedException;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ final class Siblings implements OneCell {
                         .summary("Returns all concurrent values of a key, after a context that names them.")
                         .syntax("key")
                         .examples("%string")
+                        .leaderless(Way.SIBLINGS)
                         .does(_ -> Reply.error(needsSiblings(SIBLINGS))),
                 Command.named(RESOLVE)
                         .arity(4)
@@ -50,6 +52,7 @@ final class Siblings implements OneCell {
                         .summary("Replaces the concurrent values that a context names with one value.")
                         .syntax("key context value")
                         .examples("%string %token %value")
+                        .leaderless(Way.RESOLVE)
                         .does(_ -> Reply.error(needsSiblings(RESOLVE))));
     }
 
@@ -104,10 +107,10 @@ final class Siblings implements OneCell {
 
     // ---- Commands ----
 
-    Map<String, LeaderlessCommands.Body> bodies() {
-        Map<String, LeaderlessCommands.Body> bodies = new TreeMap<>();
-        bodies.put(SIBLINGS, this::show);
-        bodies.put(RESOLVE, this::resolve);
+    Map<Way, LeaderlessCommands.Body> bodies() {
+        Map<Way, LeaderlessCommands.Body> bodies = new EnumMap<>(Way.class);
+        bodies.put(Way.SIBLINGS, this::show);
+        bodies.put(Way.RESOLVE, this::resolve);
         return bodies;
     }
 

@@ -1,11 +1,13 @@
 package io.quorate.core.leaderless;
 
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Reply;
 import io.quorate.core.merge.Dotted;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.TooLargeException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -24,20 +26,20 @@ final class Together {
         this.trial = trial;
     }
 
-    Map<String, LeaderlessCommands.Body> bodies() {
-        Map<String, LeaderlessCommands.Body> bodies = new TreeMap<>();
-        for (String name : List.of("sinter", "sunion", "sdiff", "sintercard")) {
-            bodies.put(name, request -> run(request, List.of(Head.SET)));
-        }
-        for (String name : List.of("zinter", "zunion", "zdiff", "zintercard")) {
-            bodies.put(name, request -> run(request, List.of(Head.SORTED_SET, Head.SET)));
-        }
-        for (String name : WholeValues.DESCRIBING) bodies.put(name, request -> run(request, List.of()));
+    Map<Way, LeaderlessCommands.Body> bodies() {
+        Map<Way, LeaderlessCommands.Body> bodies = new EnumMap<>(Way.class);
+        bodies.put(Way.COMBINE, this::combine);
+        bodies.put(Way.DESCRIBE, request -> run(request, List.of()));
         return bodies;
     }
 
     /// A collection in memory.
     private record Read(byte[] key, int type, List<Element> elements) {}
+
+    /// Commands about sorted sets also take sets.
+    private void combine(Request request) {
+        run(request, request.type() == Head.SET ? List.of(Head.SET) : List.of(request.type(), Head.SET));
+    }
 
     /// @param types that the command takes, the best first; none for all
     private void run(Request request, List<Integer> types) {

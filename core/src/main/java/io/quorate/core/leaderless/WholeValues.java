@@ -1,5 +1,6 @@
 package io.quorate.core.leaderless;
 
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Reply;
 import io.quorate.core.merge.Cell;
 import io.quorate.core.quorum.CellRow;
@@ -7,38 +8,17 @@ import io.quorate.core.quorum.Copy;
 import io.quorate.core.quorum.Edits;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.RowKey;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Commands on strings that are set as a whole, with one row for each key.
 final class WholeValues {
     private static final int KIND = 0;
     private static final byte[] NO_ELEMENT = {};
-
-    /// Commands that read strings. Their replies are those that a table with leaders would give for the same strings.
-    static final List<String> READING = List.of(
-            "get",
-            "mget",
-            "strlen",
-            "getrange",
-            "substr",
-            "lcs",
-            "getbit",
-            "bitcount",
-            "bitpos",
-            "bitfield_ro",
-            "ttl",
-            "pttl",
-            "expiretime",
-            "pexpiretime");
-
-    /// Commands that read the representation of any value.
-    static final List<String> DESCRIBING =
-            List.of("dump", "memory|usage", "object|encoding", "object|freq", "object|refcount");
 
     private final Trial trial;
     private final OneCell strings;
@@ -48,16 +28,15 @@ final class WholeValues {
         this.strings = strings;
     }
 
-    Map<String, LeaderlessCommands.Body> bodies() {
-        Map<String, LeaderlessCommands.Body> bodies = new TreeMap<>();
-        for (String name : READING) bodies.put(name, this::read);
-        for (String name : DESCRIBING) bodies.put(name, this::read);
-        for (String name : List.of("exists", "touch", "type")) bodies.put(name, this::look);
-        for (String name : List.of("set", "setex", "psetex", "mset")) bodies.put(name, this::set);
-        for (String name : List.of("del", "unlink")) bodies.put(name, this::delete);
-        for (String name : List.of("expire", "pexpire", "expireat", "pexpireat", "persist")) {
-            bodies.put(name, this::expire);
-        }
+    Map<Way, LeaderlessCommands.Body> bodies() {
+        Map<Way, LeaderlessCommands.Body> bodies = new EnumMap<>(Way.class);
+        bodies.put(Way.READ, this::read);
+        bodies.put(Way.READ_DEADLINE, this::read);
+        bodies.put(Way.DESCRIBE, this::read);
+        bodies.put(Way.LOOK, this::look);
+        bodies.put(Way.SET, this::set);
+        bodies.put(Way.DELETE, this::delete);
+        bodies.put(Way.EXPIRE, this::expire);
         return bodies;
     }
 
@@ -104,8 +83,8 @@ final class WholeValues {
 
     private void set(Request request) {
         Trial.Outcome outcome = trial.checked(request);
-        Conditions.refuseIn(request);
-        if (!strings.replacesWhatWasRead() && !Conditions.keepsDeadline(request)) {
+        request.refuseConditions();
+        if (!strings.replacesWhatWasRead() && !request.hasOption("KEEPTTL")) {
             request.write(cells -> {
                 set(request.at.edits(), cells, outcome.changes());
                 return outcome.reply();
@@ -144,7 +123,7 @@ final class WholeValues {
 
     private void expire(Request request) {
         trial.checked(request);
-        Conditions.refuseIn(request);
+        request.refuseConditions();
         request.refreshRows(
                 rowsOf(request),
                 () -> request.write(cells -> {

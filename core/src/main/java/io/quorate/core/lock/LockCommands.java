@@ -10,6 +10,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Rule;
@@ -82,6 +83,8 @@ public final class LockCommands {
                                 + " was not free in time. Clients that wait get it in the order in which they came.")
                         .syntax("name milliseconds [WAIT milliseconds]")
                         .examples("%lock %lease", "%lock %lease WAIT %wait")
+                        .needsLeader(Reason.ORDER)
+                        .needsLeader(Reason.ORDER)
                         .does(this::lock),
                 named("renew", 4)
                         .flags(WRITE, FAST)
@@ -90,6 +93,7 @@ public final class LockCommands {
                                 + " does not hold the lock.")
                         .syntax("name token milliseconds")
                         .examples("%lock %fence %lease")
+                        .needsLeader(Reason.ORDER)
                         .does(this::renew),
                 named("unlock", 3)
                         .flags(WRITE, FAST)

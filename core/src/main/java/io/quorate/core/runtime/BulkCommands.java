@@ -12,6 +12,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.HelpText;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.key.Dumps;
@@ -88,6 +89,7 @@ final class BulkCommands {
                                         + " [WHERE field value [WHERE field value ...]] [NOVALUES] [ANYCASE] [DB index] [DUMPS]")
                         .reach(Selection::reachOfToken)
                         .examples("%token 0 COUNT 100")
+                        .leaderless(Way.PAGE)
                         .does(this::read))
                 .subcommand(named("bulk|pace", 3)
                         .summary("Counts rows that a bulk read has fetched by other commands, and returns the"

@@ -14,6 +14,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.request.ScriptSource;
@@ -108,7 +109,7 @@ public final class ScriptCommands {
                                 ? ""
                                 : "We cannot tell how the keys will be used so we assume the worst, " + uses))
                 .complexity("Depends on the " + (first.equals(HASH) ? "script" : first) + " that is executed.")
-                .syntax(first + " numkeys [key [key ...]] [arg [arg ...]]");
+                .syntax(first + " numkeys [key [key ...]] [arg [arg ...]]").needsLeader(Reason.SCRIPT);
     }
 
     private static KeyRange keys(KeyRange.Use use, String notes) {

@@ -8,6 +8,7 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.HelpText;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.partition.KeyCounts;
@@ -53,6 +54,7 @@ final class MemoryCommands {
                         .summary("Returns the bytes that a key and its value take in the store.")
                         .syntax("key [SAMPLES count]")
                         .examples("%key")
+                        .leaderless(Way.DESCRIBE)
                         .does(MemoryCommands::usage))
                 .subcommand(HelpText.of("MEMORY", "server", HELP))
                 .does(execution -> Reply.error(Errors.unknownSubcommand("memory", execution.argument(1))));

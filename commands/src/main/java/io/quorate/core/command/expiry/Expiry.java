@@ -13,6 +13,8 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Way;
+import io.quorate.core.command.OptionWords;
 import io.quorate.core.command.Reply;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
@@ -86,6 +88,7 @@ public final class Expiry {
                         .syntax("key")
                         .examples("%key")
                         .announces(Events.ifResult(KeyEvents.Type.GENERIC, "persist"))
+                        .leaderless(Way.EXPIRE)
                         .does(Expiry::persist));
     }
 
@@ -94,7 +97,7 @@ public final class Expiry {
     }
 
     private static Command.Declaration setting(String name) {
-        return named(name).arity(-3).flags(WRITE, FAST).keys(KeyRange.one(1, RW, UPDATE)).announces(Events.of(Expiry::announce));
+        return named(name).arity(-3).flags(WRITE, FAST).keys(KeyRange.one(1, RW, UPDATE)).announces(Events.of(Expiry::announce)).leaderless(Way.EXPIRE).options(OptionWords.trailing(3, "NX", "XX", "GT", "LT"));
     }
 
     private static Command.Declaration asking(String name) {
@@ -102,7 +105,7 @@ public final class Expiry {
                 .arity(2)
                 .flags(READONLY, FAST)
                 .keys(KeyRange.one(1, RO, ACCESS))
-                .syntax("key");
+                .syntax("key").leaderless(Way.READ_DEADLINE);
     }
 
     private static Reply expire(Execution execution, Deadlines.Form form, String name) {

@@ -17,6 +17,7 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -59,7 +60,7 @@ public final class Geo {
     }
 
     private static Command.Declaration named(String name) {
-        return Command.named(name).group("geo").categories(Command.Category.GEO);
+        return Command.named(name).group("geo").categories(Command.Category.GEO).needsLeader(Reason.NEWEST);
     }
 
     private static List<Command> members() {

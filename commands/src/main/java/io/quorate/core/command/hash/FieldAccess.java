@@ -12,6 +12,7 @@ import io.quorate.core.collection.Members;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.expiry.Deadlines;
 import io.quorate.core.store.Head;
@@ -62,7 +63,7 @@ public final class FieldAccess {
     }
 
     private static Command.Declaration named(String name) {
-        return Hashes.named(name).since("8.0.0").complexity("O(N) where N is the number of specified fields");
+        return Hashes.named(name).since("8.0.0").complexity("O(N) where N is the number of specified fields").needsLeader(Reason.NEWEST);
     }
 
     private static Reply getAndDelete(Execution execution) {

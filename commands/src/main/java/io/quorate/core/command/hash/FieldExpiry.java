@@ -14,6 +14,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -78,7 +79,7 @@ public final class FieldExpiry {
     }
 
     private static Command.Declaration named(String name) {
-        return Hashes.named(name).since("7.4.0").complexity("O(N) where N is the number of specified fields");
+        return Hashes.named(name).since("7.4.0").complexity("O(N) where N is the number of specified fields").needsLeader(Reason.NEWEST);
     }
 
     private static Command setting(String name, String argument, String form, long unitMillis, boolean isFromNow) {

@@ -14,10 +14,13 @@ import static io.quorate.core.command.KeyRange.Use.UPDATE;
 import io.quorate.core.collection.Members;
 import io.quorate.core.collection.Shape;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.ElementNames;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -60,7 +63,7 @@ public final class Hashes {
     }
 
     static Command.Declaration named(String name) {
-        return Command.named(name).group("hash").since("2.0.0").categories(Command.Category.HASH);
+        return Command.named(name).group("hash").since("2.0.0").categories(Command.Category.HASH).collection(Head.HASH);
     }
 
     private static List<Command> writing() {
@@ -74,6 +77,8 @@ public final class Hashes {
                         .syntax("key field value [field value ...]")
                         .examples("%hash %member %number", "%hash %member %number %value %number")
                         .announces(Events.ifWritten(KeyEvents.Type.HASH, "hset"))
+                        .leaderless(Way.CHANGE_NAMED)
+                        .elements(ElementNames.from(2, 2))
                         .does(run -> Reply.integer(set(run, "hset"))),
                 named("hmset")
                         .arity(-4)
@@ -85,6 +90,8 @@ public final class Hashes {
                         .syntax("key field value [field value ...]")
                         .examples("%hash %member %number %value %number")
                         .announces(Events.ifResult(KeyEvents.Type.HASH, "hset"))
+                        .leaderless(Way.CHANGE_NAMED)
+                        .elements(ElementNames.from(2, 2))
                         .does(run -> {
                             set(run, "hmset");
                             return Reply.OK;
@@ -97,6 +104,7 @@ public final class Hashes {
                         .syntax("key field value")
                         .examples("%hash %member %number")
                         .announces(Events.ifResult(KeyEvents.Type.HASH, "hset"))
+                        .needsLeader(Reason.NEWEST)
                         .does(Hashes::setIfAbsent),
                 named("hincrby")
                         .arity(4)
@@ -106,6 +114,8 @@ public final class Hashes {
                         .syntax("key field increment")
                         .examples("%hash %member %count")
                         .announces(Events.ifWritten(KeyEvents.Type.HASH, "hincrby"))
+                        .leaderless(Way.INCREMENT_NAMED)
+                        .elements(ElementNames.one(2))
                         .does(Hashes::add),
                 named("hincrbyfloat")
                         .arity(4)
@@ -117,6 +127,8 @@ public final class Hashes {
                         .syntax("key field increment")
                         .examples("%hash %member %count")
                         .announces(Events.ifWritten(KeyEvents.Type.HASH, "hincrbyfloat"))
+                        .leaderless(Way.INCREMENT_NAMED)
+                        .elements(ElementNames.one(2))
                         .does(Hashes::addFloat),
                 named("hdel")
                         .arity(-3)
@@ -127,6 +139,8 @@ public final class Hashes {
                         .syntax("key field [field ...]")
                         .examples("%hash %member", "%hash %member %member")
                         .announces(Events.ifResult(KeyEvents.Type.HASH, "hdel"))
+                        .leaderless(Way.CHANGE_NAMED)
+                        .elements(ElementNames.from(2, 1))
                         .does(Hashes::delete));
     }
 
@@ -139,6 +153,8 @@ public final class Hashes {
                         .summary("Returns the value of a field.")
                         .syntax("key field")
                         .examples("%hash %member")
+                        .leaderless(Way.READ_NAMED)
+                        .elements(ElementNames.one(2))
                         .does(run -> valueOf(read(run).get(run.argument(2)))),
                 named("hmget")
                         .arity(-3)
@@ -148,6 +164,8 @@ public final class Hashes {
                         .summary("Returns the values of several fields.")
                         .syntax("key field [field ...]")
                         .examples("%hash %member %member")
+                        .leaderless(Way.READ_NAMED)
+                        .elements(ElementNames.from(2, 1))
                         .does(Hashes::getSeveral),
                 named("hstrlen")
                         .arity(3)
@@ -157,6 +175,8 @@ public final class Hashes {
                         .summary("Returns the length of a field's value, in bytes.")
                         .syntax("key field")
                         .examples("%hash %member")
+                        .leaderless(Way.READ_NAMED)
+                        .elements(ElementNames.one(2))
                         .does(run -> {
                             byte[] value = read(run).get(run.argument(2));
                             return Reply.integer(value == null ? 0 : value.length);
@@ -168,6 +188,8 @@ public final class Hashes {
                         .summary("Returns whether a hash has a field: 1 or 0.")
                         .syntax("key field")
                         .examples("%hash %member")
+                        .leaderless(Way.READ_NAMED)
+                        .elements(ElementNames.one(2))
                         .does(run -> Reply.integer(read(run).has(run.argument(2)) ? 1 : 0)),
                 named("hlen")
                         .arity(2)
@@ -176,6 +198,7 @@ public final class Hashes {
                         .summary("Returns the number of fields of a hash.")
                         .syntax("key")
                         .examples("%hash")
+                        .leaderless(Way.COUNT)
                         .does(run -> Reply.integer(read(run).count())));
     }
 
@@ -183,12 +206,15 @@ public final class Hashes {
         return List.of(
                 all("hkeys", "Returns the fields of a hash.")
                         .examples("%hash")
+                        .leaderless(Way.LIST_FIELDS)
                         .does(run -> listed(run, (member, names) -> names.add(member.name()))),
                 all("hvals", "Returns the values of a hash.")
                         .examples("%hash")
+                        .leaderless(Way.LIST_VALUES)
                         .does(run -> listed(run, (member, values) -> values.add(member.value()))),
                 all("hgetall", "Returns the fields of a hash with their values.")
                         .examples("%hash")
+                        .leaderless(Way.LIST_PAIRS)
                         .does(run -> new Reply.Pairs(flat(read(run).all()))),
                 named("hrandfield")
                         .arity(-2)
@@ -201,6 +227,7 @@ public final class Hashes {
                                 + " negative.")
                         .syntax("key [count [WITHVALUES]]")
                         .examples("%hash", "%hash %count WITHVALUES", "%hash -%count")
+                        .leaderless(Way.PICK)
                         .does(Hashes::random),
                 named("hscan")
                         .arity(-3)
@@ -213,6 +240,7 @@ public final class Hashes {
                                 + " ends.")
                         .syntax("key cursor [MATCH pattern] [COUNT count] [NOVALUES]")
                         .examples("%hash 0 COUNT 100")
+                        .leaderless(Way.SCAN)
                         .does(Hashes::scan));
     }
 

@@ -20,6 +20,8 @@ import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.Building;
@@ -55,6 +57,7 @@ public final class Dumps {
                         .keys(KeyRange.one(1, RO, ACCESS))
                         .tips("nondeterministic_output")
                         .complexity("O(N) where N is the length of the value")
+                        .leaderless(Way.DESCRIBE)
                         .summary("Serializes the value of a key for `RESTORE`, here or in Redis 7.")
                         .syntax("key")
                         .examples("%key")
@@ -66,6 +69,7 @@ public final class Dumps {
                         .keys(KeyRange.one(1, OW, UPDATE))
                         .complexity("O(N) where N is the length of the value; O(N*log(N)) for sorted sets")
                         .announces(Events.ifResult(KeyEvents.Type.GENERIC, "restore"))
+                        .needsLeader(Reason.NEWEST)
                         .summary("Sets a key to a value that `DUMP` has serialized, here or in Redis or Valkey, with a"
                                 + " time to live in milliseconds, or 0 for none. `IDLETIME` sets the"
                                 + " idle time of the key, and `FREQ` its number of uses for eviction by LFU.")

@@ -22,6 +22,8 @@ import io.quorate.core.command.Databases;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.TypeName;
@@ -52,6 +54,7 @@ public final class Keys {
                         .tips(POLICY_SUM)
                         .apart(KeysApart::deleted)
                         .complexity("O(N) where N is the number of keys")
+                        .leaderless(Way.DELETE)
                         .summary("Deletes keys and returns how many existed.")
                         .syntax("key [key ...]")
                         .examples("%key", "%key %key")
@@ -65,6 +68,7 @@ public final class Keys {
                         .apart(KeysApart::deleted)
                         .since("4.0.0")
                         .complexity("O(N) where N is the number of keys")
+                        .leaderless(Way.DELETE)
                         .summary("Does what `DEL` does: space is reclaimed in the background either way.")
                         .syntax("key [key ...]")
                         .examples("%key %key")
@@ -77,6 +81,7 @@ public final class Keys {
                         .tips(POLICY_SUM)
                         .apart(KeysApart::counted)
                         .complexity("O(N) where N is the number of keys")
+                        .leaderless(Way.LOOK)
                         .summary("Returns how many of the keys exist; a key that is named twice counts twice.")
                         .syntax("key [key ...]")
                         .examples("%key", "%key %key")
@@ -89,6 +94,7 @@ public final class Keys {
                         .apart(KeysApart::counted)
                         .since("3.2.1")
                         .complexity("O(N) where N is the number of keys")
+                        .leaderless(Way.LOOK)
                         .summary("Does what `EXISTS` does: access times are not kept.")
                         .syntax("key [key ...]")
                         .examples("%key %key")
@@ -97,6 +103,7 @@ public final class Keys {
                         .arity(2)
                         .flags(READONLY, FAST)
                         .keys(KeyRange.one(1, RO))
+                        .leaderless(Way.LOOK)
                         .summary("Returns the type of a key's value; `none` if the key does not exist.")
                         .syntax("key")
                         .examples("%key")
@@ -107,6 +114,7 @@ public final class Keys {
                         .keys(KeyRange.one(1, RW, ACCESS, DELETE))
                         .keys(KeyRange.one(2, OW, UPDATE))
                         .announces(TransferEvents.RENAME)
+                        .needsLeader(Reason.SEVERAL)
                         .summary("Renames a key, which keeps its TTL; replaces any value of the new key.")
                         .syntax("key newkey")
                         .complexity(RENAME_COST)
@@ -118,6 +126,7 @@ public final class Keys {
                         .keys(KeyRange.one(1, RW, ACCESS, DELETE))
                         .keys(KeyRange.one(2, OW, INSERT))
                         .announces(TransferEvents.RENAME)
+                        .needsLeader(Reason.SEVERAL)
                         .summary("Renames a key, which keeps its TTL, if the new key does not exist.")
                         .syntax("key newkey")
                         .complexity(RENAME_COST)
@@ -131,6 +140,7 @@ public final class Keys {
                         .since("6.2.0")
                         .complexity("O(N) where N is the length of the value")
                         .announces(TransferEvents.COPY)
+                        .needsLeader(Reason.SEVERAL)
                         .summary("Copies the value and the TTL of a key to another key.")
                         .syntax("source destination [DB destination-db] [REPLACE]")
                         .examples("%key %key REPLACE", "%key %key", "%key %key DB %database REPLACE")
@@ -141,6 +151,7 @@ public final class Keys {
                         .keys(KeyRange.one(1, RW, ACCESS, UPDATE))
                         .complexity("O(1); O(N) where N is the number of elements of a large collection")
                         .announces(TransferEvents.MOVE)
+                        .needsLeader(Reason.SEVERAL)
                         .summary("Moves a key, which keeps its TTL, to another database if it does not exist"
                                 + " there.")
                         .syntax("key db")

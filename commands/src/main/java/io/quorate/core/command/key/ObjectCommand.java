@@ -9,6 +9,8 @@ import io.quorate.core.command.Encodings;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Reply;
 import io.quorate.core.store.Head;
@@ -42,19 +44,11 @@ public final class ObjectCommand {
                 .since("2.2.3")
                 .complexity("Depends on subcommand")
                 .summary("Shows how a value is stored.")
-                .subcommand(asking(
-                        "encoding",
-                        "2.2.3",
-                        "Returns the encoding that Redis would use for the value.",
-                        (run, head) -> encoding(run, head, encodings)))
+                .subcommand(asking("encoding", "2.2.3", "Returns the encoding that Redis would use for the value.").leaderless(Way.DESCRIBE).does(about((run, head) -> encoding(run, head, encodings))))
                 .subcommand(
-                        asking("freq", "4.0.0", "Refused: access frequencies are not tracked.", (_, _) -> frequency()))
-                .subcommand(asking(
-                        "idletime",
-                        "2.2.3",
-                        "Returns the seconds since the key was last read or written.",
-                        (run, _) -> idleTime(run)))
-                .subcommand(asking("refcount", "2.2.3", "Returns 1: values are not shared.", (_, _) -> Reply.ONE))
+                        asking("freq", "4.0.0", "Refused: access frequencies are not tracked.").leaderless(Way.DESCRIBE).does(about((_, _) -> frequency())))
+                .subcommand(asking("idletime", "2.2.3", "Returns the seconds since the key was last read or written.").needsLeader(Reason.USES).does(about((run, _) -> idleTime(run))))
+                .subcommand(asking("refcount", "2.2.3", "Returns 1: values are not shared.").leaderless(Way.DESCRIBE).does(about((_, _) -> Reply.ONE)))
                 .subcommand(Command.named("object|help")
                         .arity(2)
                         .flags(LOADING, STALE)
@@ -70,7 +64,7 @@ public final class ObjectCommand {
         Reply about(Execution execution, Head head);
     }
 
-    private static Command asking(String name, String since, String summary, Answer answer) {
+    private static Command.Declaration asking(String name, String since, String summary) {
         return Command.named("object|" + name)
                 .arity(3)
                 .flags(READONLY)
@@ -81,11 +75,14 @@ public final class ObjectCommand {
                 .since(since)
                 .summary(summary)
                 .syntax("key")
-                .examples("%key")
-                .does(run -> {
+                .examples("%key");
+    }
+
+    private static Command.Body about(Answer answer) {
+        return run -> {
                     Head head = run.readHead(run.key(2));
                     return head == null ? Reply.NULL : answer.about(run, head);
-                });
+        };
     }
 
     /// The encoding that Redis would report. Quorate itself stores strings as they are, and collections in its own

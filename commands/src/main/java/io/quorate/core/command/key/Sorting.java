@@ -23,6 +23,7 @@ import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyPattern;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.SortOptions;
@@ -61,6 +62,7 @@ public final class Sorting {
                                 OW,
                                 UPDATE))
                         .announces(Events.of(Sorting::announce))
+                        .needsLeader(Reason.SEVERAL)
                         .summary("Returns the elements of a list, a set or a sorted set in order, or stores them as a"
                                 + " list.")
                         .syntax("key [BY pattern] [LIMIT offset count] [GET pattern [GET pattern ...]] [ASC | DESC]"
@@ -71,6 +73,7 @@ public final class Sorting {
                 named("sort_ro")
                         .flags(READONLY, MOVABLEKEYS)
                         .since("7.0.0")
+                        .needsLeader(Reason.SEVERAL)
                         .summary("Returns the elements of a list, a set or a sorted set in order.")
                         .syntax("key [BY pattern] [LIMIT offset count] [GET pattern [GET pattern ...]] [ASC | DESC]"
                                 + " [ALPHA]")

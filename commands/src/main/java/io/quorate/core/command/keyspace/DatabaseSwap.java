@@ -12,6 +12,7 @@ import io.quorate.core.command.Databases;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Glob;
+import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -61,6 +62,7 @@ public final class DatabaseSwap implements Command.Body {
                 .examples("%database %database")
                 .reach(_ -> Reach.WRITES_ALL)
                 .announces(Events.of(Announcer::forgetRemoved).with(Events.NewKeys.OWN))
+                .needsLeader(Reason.SEVERAL)
                 .does(new DatabaseSwap(limits));
     }
 

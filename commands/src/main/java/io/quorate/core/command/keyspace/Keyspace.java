@@ -9,6 +9,7 @@ import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Glob;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -38,6 +39,7 @@ public final class Keyspace {
                         .tips("request_policy:all_shards", "response_policy:agg_sum")
                         .apart(EachPartition::counted)
                         .summary("Returns the number of keys, including expired ones that are not yet reclaimed.")
+                        .leaderless(Way.COUNT_KEYS)
                         .does(run -> Reply.integer(run.transaction().keyCount(run.database()))),
                 named("keys", "generic")
                         .arity(2)
@@ -50,6 +52,7 @@ public final class Keyspace {
                         .syntax("pattern")
                         .examples("%pattern")
                         .reach(arguments -> Reach.reading(arguments[1]))
+                        .leaderless(Way.LIST_KEYS)
                         .does(run -> keys(run, limits)),
                 named("scan", "generic")
                         .arity(-2)
@@ -62,6 +65,7 @@ public final class Keyspace {
                         .syntax("cursor [MATCH pattern] [COUNT count] [TYPE type]")
                         .examples("0 MATCH %pattern COUNT 1000", "0 MATCH %pattern COUNT 1000 TYPE string")
                         .reach(ScanRequest::reachOf)
+                        .leaderless(Way.SCAN_KEYS)
                         .does(KeyCursor::scan),
                 named("randomkey", "generic")
                         .arity(1)
@@ -71,6 +75,7 @@ public final class Keyspace {
                         .complexity("O(log N) where N is the number of keys")
                         .summary("Returns a random key.")
                         .reach(_ -> Reach.READS_ALL)
+                        .leaderless(Way.PICK_KEY)
                         .does(run -> RandomKey.pick(run, limits)),
                 flush(
                         "flushdb",
@@ -98,6 +103,7 @@ public final class Keyspace {
                 .syntax("[ASYNC | SYNC]")
                 .examples("", "ASYNC")
                 .reach(_ -> Reach.WRITES_ALL)
+                .leaderless(Way.FLUSH)
                 .does(run -> clear(run, clearing));
     }
 

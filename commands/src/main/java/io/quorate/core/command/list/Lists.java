@@ -21,6 +21,7 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -48,7 +49,7 @@ public final class Lists {
     }
 
     static Command.Declaration named(String name) {
-        return Command.named(name).group("list").categories(Command.Category.LIST);
+        return Command.named(name).group("list").categories(Command.Category.LIST).needsLeader(Reason.ORDER);
     }
 
     private static List<Command> pushing() {

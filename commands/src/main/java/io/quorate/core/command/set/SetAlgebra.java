@@ -17,6 +17,8 @@ import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.Building;
 import io.quorate.core.command.element.Combining;
@@ -65,6 +67,7 @@ public final class SetAlgebra {
                         .summary("Counts the members that are in all sets, up to a limit.")
                         .syntax("numkeys key [key ...] [LIMIT limit]")
                         .examples("2 %set %set", "2 %set %set LIMIT %count")
+                        .leaderless(Way.COMBINE)
                         .does(run -> countCommon(run, limits)),
                 storing(
                         limits,
@@ -98,6 +101,7 @@ public final class SetAlgebra {
                 .summary(summary)
                 .syntax("key [key ...]")
                 .examples("%set %set")
+                .leaderless(Way.COMBINE)
                 .does(run -> list(run, limits, operation));
     }
 
@@ -134,6 +138,7 @@ public final class SetAlgebra {
                 .syntax("destination key [key ...]")
                 .examples("%set %set %set")
                 .announces(Events.ifStored(KeyEvents.Type.SET, name, 1))
+                .needsLeader(Reason.SEVERAL)
                 .does(new Storing(limits, operation));
     }
 

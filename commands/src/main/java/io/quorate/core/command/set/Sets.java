@@ -15,10 +15,13 @@ import io.quorate.core.collection.Shape;
 import io.quorate.core.collection.Traits;
 import io.quorate.core.command.Announcer;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.ElementNames;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -57,7 +60,7 @@ public final class Sets {
     }
 
     static Command.Declaration named(String name) {
-        return Command.named(name).group("set").categories(Command.Category.SET);
+        return Command.named(name).group("set").categories(Command.Category.SET).collection(Head.SET);
     }
 
     private static List<Command> writing() {
@@ -71,6 +74,8 @@ public final class Sets {
                         .syntax("key member [member ...]")
                         .examples("%set %value", "%set %member %member")
                         .announces(Events.ifResult(KeyEvents.Type.SET, "sadd"))
+                        .leaderless(Way.ADD_NAMED)
+                        .elements(ElementNames.from(2, 1))
                         .does(Sets::add),
                 named("srem")
                         .arity(-3)
@@ -81,6 +86,8 @@ public final class Sets {
                         .syntax("key member [member ...]")
                         .examples("%set %member")
                         .announces(Events.ifResult(KeyEvents.Type.SET, "srem"))
+                        .leaderless(Way.CHANGE_NAMED)
+                        .elements(ElementNames.from(2, 1))
                         .does(Sets::remove),
                 named("smove")
                         .arity(4)
@@ -91,6 +98,7 @@ public final class Sets {
                         .syntax("source destination member")
                         .examples("%set %set %member")
                         .announces(Events.of(Sets::announceMove).with(Events.NewKeys.OWN))
+                        .needsLeader(Reason.SEVERAL)
                         .does(Sets::move),
                 named("spop")
                         .arity(-2)
@@ -102,6 +110,7 @@ public final class Sets {
                         .syntax("key [count]")
                         .examples("%set", "%set %count")
                         .announces(Events.ifResult(KeyEvents.Type.SET, "spop"))
+                        .needsLeader(Reason.NEWEST)
                         .does(Sets::pop));
     }
 
@@ -114,6 +123,8 @@ public final class Sets {
                         .summary("Returns whether a set has a member: 1 or 0.")
                         .syntax("key member")
                         .examples("%set %member")
+                        .leaderless(Way.READ_NAMED)
+                        .elements(ElementNames.one(2))
                         .does(run -> Reply.integer(read(run, 1).has(run.argument(2)) ? 1 : 0)),
                 named("smismember")
                         .arity(-3)
@@ -124,6 +135,8 @@ public final class Sets {
                         .summary("Returns for each of several members whether a set has it: 1 or 0.")
                         .syntax("key member [member ...]")
                         .examples("%set %member %member")
+                        .leaderless(Way.READ_NAMED)
+                        .elements(ElementNames.from(2, 1))
                         .does(Sets::hasSeveral),
                 named("scard")
                         .arity(2)
@@ -132,6 +145,7 @@ public final class Sets {
                         .summary("Returns the number of members of a set.")
                         .syntax("key")
                         .examples("%set")
+                        .leaderless(Way.COUNT)
                         .does(run -> Reply.integer(read(run, 1).count())),
                 named("smembers")
                         .arity(2)
@@ -142,6 +156,7 @@ public final class Sets {
                         .summary("Returns the members of a set.")
                         .syntax("key")
                         .examples("%set")
+                        .leaderless(Way.LIST_MEMBERS)
                         .does(run -> reply(read(run, 1).all())),
                 named("srandmember")
                         .arity(-2)
@@ -153,6 +168,7 @@ public final class Sets {
                                 + " negative.")
                         .syntax("key [count]")
                         .examples("%set", "%set %count", "%set -%count")
+                        .leaderless(Way.PICK)
                         .does(Sets::random),
                 named("sscan")
                         .arity(-3)
@@ -164,6 +180,7 @@ public final class Sets {
                         .summary("Returns some members of a set, and a cursor to continue with; 0 begins and ends.")
                         .syntax("key cursor [MATCH pattern] [COUNT count]")
                         .examples("%set 0 COUNT 100")
+                        .leaderless(Way.SCAN)
                         .does(Sets::scan));
     }
 

@@ -134,7 +134,7 @@ public final class ConsumerGroups {
                         .syntax("key group consumer")
                         .examples("%stream %group %consumer")
                         .does(ConsumerGroups::deleteConsumer))
-                .subcommand(Streams.named("xgroup|help")
+                .subcommand(Streams.withoutKeys("xgroup|help")
                         .arity(2)
                         .flags(LOADING, STALE)
                         .summary("Returns helpful text about the different subcommands.")

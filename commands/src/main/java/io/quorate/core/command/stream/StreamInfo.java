@@ -66,7 +66,7 @@ public final class StreamInfo {
                         .syntax("key [FULL [COUNT count]]")
                         .examples("%stream", "%stream FULL COUNT %count")
                         .does(StreamInfo::stream))
-                .subcommand(Streams.named("xinfo|help")
+                .subcommand(Streams.withoutKeys("xinfo|help")
                         .arity(2)
                         .flags(LOADING, STALE)
                         .summary("Returns helpful text about the different subcommands.")

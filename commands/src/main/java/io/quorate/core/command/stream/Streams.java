@@ -20,6 +20,7 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.store.Head;
@@ -40,6 +41,10 @@ public final class Streams {
     private Streams() {}
 
     static Command.Declaration named(String name) {
+        return withoutKeys(name).needsLeader(Reason.ORDER);
+    }
+
+    static Command.Declaration withoutKeys(String name) {
         return Command.named(name).group("stream").since("5.0.0").categories(Command.Category.STREAM);
     }
 

@@ -16,6 +16,8 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -88,6 +90,7 @@ public final class BitFields {
                                 + " [INCRBY encoding offset increment]")
                         .examples("%string GET u8 0 INCRBY u4 %number %count")
                         .announces(Events.of(BitFields::announce))
+                        .needsLeader(Reason.PART)
                         .does(run -> family.run(run, false)),
                 Bits.named("bitfield_ro")
                         .arity(-2)
@@ -98,6 +101,7 @@ public final class BitFields {
                         .summary("Reads integers inside a value; takes several operations.")
                         .syntax("key [GET encoding offset]")
                         .examples("%string GET u8 %number")
+                        .leaderless(Way.READ)
                         .does(run -> family.run(run, true)));
     }
 

@@ -16,6 +16,8 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -52,6 +54,7 @@ public final class Bits {
                         .syntax("key offset value")
                         .examples("%string %number 1", "%string %number 0")
                         .announces(Events.ifWritten(KeyEvents.Type.STRING, "setbit"))
+                        .needsLeader(Reason.PART)
                         .does(family::set),
                 named("getbit")
                         .arity(3)
@@ -61,6 +64,7 @@ public final class Bits {
                         .summary("Returns a bit of a value; bits beyond its end are 0.")
                         .syntax("key offset")
                         .examples("%string %number")
+                        .leaderless(Way.READ)
                         .does(family::get),
                 named("bitcount")
                         .arity(-2)
@@ -71,6 +75,7 @@ public final class Bits {
                         .summary("Counts the bits of a value that are 1.")
                         .syntax("key [start end [BYTE | BIT]]")
                         .examples("%string", "%string 0 %number BIT")
+                        .leaderless(Way.READ)
                         .does(Bits::count),
                 named("bitpos")
                         .arity(-3)
@@ -81,6 +86,7 @@ public final class Bits {
                         .summary("Returns the position of the first bit that is 1, or 0; -1 if there is none.")
                         .syntax("key bit [start [end [BYTE | BIT]]]")
                         .examples("%string 1", "%string 0 1 -1")
+                        .leaderless(Way.READ)
                         .does(Bits::find),
                 named("bitop")
                         .arity(-4)
@@ -95,6 +101,7 @@ public final class Bits {
                         .syntax("operation destkey key [key ...]")
                         .examples("XOR %string %string %string", "NOT %string %string")
                         .announces(Events.ifStored(KeyEvents.Type.STRING, "set", 2))
+                        .needsLeader(Reason.SEVERAL)
                         .does(Bits::combine));
     }
 

@@ -8,6 +8,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.store.Head;
@@ -55,6 +56,7 @@ public final class CommonSubsequence {
                 .summary("Returns the longest common subsequence of two values.")
                 .syntax("key1 key2 [LEN] [IDX] [MINMATCHLEN min-match-len] [WITHMATCHLEN]")
                 .examples("%string %string", "%string %string IDX WITHMATCHLEN")
+                .leaderless(Way.READ)
                 .does(run -> answer(run, valueBytesMax));
     }
 

@@ -17,6 +17,7 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -42,6 +43,7 @@ public final class ConditionalStrings {
                         .summary("Returns the XXH3 hash of a value, for `IFDEQ` and `IFDNE`.")
                         .syntax("key")
                         .examples("%string")
+                        .needsLeader(Reason.NEWEST)
                         .does(ConditionalStrings::digest),
                 named("delex")
                         .arity(-2)
@@ -51,6 +53,7 @@ public final class ConditionalStrings {
                                 "Deletes a key if its value, or the digest of its value, equals or differs from a given one.")
                         .syntax("key [IFEQ value | IFNE value | IFDEQ digest | IFDNE digest]")
                         .examples("%counter IFEQ %number", "%counter IFNE %number")
+                        .needsLeader(Reason.NEWEST)
                         .does(ConditionalStrings::deleteIf),
                 named("delifeq")
                         .since("9.0.0")
@@ -60,6 +63,7 @@ public final class ConditionalStrings {
                         .summary("Deletes a key if it has a given value, as in Valkey.")
                         .syntax("key value")
                         .examples("%counter %number")
+                        .needsLeader(Reason.NEWEST)
                         .does(run -> deleteIf(run, new ValueCondition(ValueCondition.Kind.IFEQ, run.argument(2)))),
                 named("msetex")
                         .arity(-4)
@@ -75,6 +79,7 @@ public final class ConditionalStrings {
                                 "2 %string %value %string %value EX %seconds",
                                 "2 %string %value %string %value XX KEEPTTL")
                         .announces(Events.NONE.with(Events.NewKeys.EACH_IN_TURN))
+                        .needsLeader(Reason.SEVERAL)
                         .does(ConditionalStrings::setAll));
     }
 

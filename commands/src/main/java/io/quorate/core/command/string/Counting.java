@@ -11,6 +11,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -70,7 +71,7 @@ public final class Counting {
                 .group("string")
                 .categories(Command.Category.STRING)
                 .flags(WRITE, DENYOOM, FAST)
-                .keys(KeyRange.one(1, RW, ACCESS, UPDATE));
+                .keys(KeyRange.one(1, RW, ACCESS, UPDATE)).leaderless(Way.INCREMENT);
     }
 
     private static Reply decrby(Execution execution) {

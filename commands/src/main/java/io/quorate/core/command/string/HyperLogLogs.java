@@ -16,6 +16,7 @@ import io.quorate.core.command.Encodings;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.store.Head;
@@ -72,7 +73,7 @@ public final class HyperLogLogs {
         return Command.named(name)
                 .group("hyperloglog")
                 .categories(Command.Category.HYPERLOGLOG)
-                .since("2.8.9");
+                .since("2.8.9").needsLeader(Reason.NEWEST);
     }
 
     private static Reply add(Execution execution, Encodings encodings) {

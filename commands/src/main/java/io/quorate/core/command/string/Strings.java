@@ -19,6 +19,9 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
+import io.quorate.core.command.OptionWords;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.expiry.Deadlines;
@@ -66,6 +69,7 @@ public final class Strings {
                         .summary("Returns the value of a key.")
                         .syntax("key")
                         .examples("%string")
+                        .leaderless(Way.READ)
                         .does(Strings::get),
                 named("set")
                         .arity(-3)
@@ -83,6 +87,8 @@ public final class Strings {
                                 "%string %value XX GET KEEPTTL",
                                 "%counter %number IFNE %number")
                         .announces(Events.of(run -> announceSet(run, hasDeadlineOption(run))))
+                        .leaderless(Way.SET)
+                        .options(OptionWords.trailing(3, "NX", "XX", "IFEQ", "IFNE", "IFDEQ", "IFDNE", "GET"))
                         .does(Strings::set),
                 named("getex")
                         .arity(-2)
@@ -95,6 +101,7 @@ public final class Strings {
                                 + "PXAT unix-time-milliseconds | PERSIST]")
                         .examples("%string PX %millis", "%string PERSIST")
                         .announces(Events.of(Strings::announceGetex))
+                        .needsLeader(Reason.NEWEST)
                         .does(Strings::getex),
                 named("getdel")
                         .arity(2)
@@ -104,6 +111,7 @@ public final class Strings {
                         .summary("Returns the value of a key and deletes the key.")
                         .syntax("key")
                         .examples("%string")
+                        .needsLeader(Reason.NEWEST)
                         .does(Strings::getdel),
                 named("getset")
                         .arity(3)
@@ -114,6 +122,7 @@ public final class Strings {
                         .syntax("key value")
                         .examples("%string %value")
                         .announces(Events.of(run -> announceSet(run, false)))
+                        .needsLeader(Reason.NEWEST)
                         .does(Strings::getset),
                 named("setnx")
                         .arity(3)
@@ -124,6 +133,7 @@ public final class Strings {
                         .syntax("key value")
                         .examples("%string %value")
                         .announces(Events.of(run -> announceSet(run, false)))
+                        .needsLeader(Reason.NEWEST)
                         .does(Strings::setnx),
                 named("setex")
                         .arity(4)
@@ -135,6 +145,7 @@ public final class Strings {
                         .syntax("key seconds value")
                         .examples("%string %seconds %value")
                         .announces(Events.of(run -> announceSet(run, true)))
+                        .leaderless(Way.SET)
                         .does(run -> setExpiring(run, Deadlines.Form.SECONDS_FROM_NOW, "setex")),
                 named("psetex")
                         .arity(4)
@@ -146,6 +157,7 @@ public final class Strings {
                         .syntax("key milliseconds value")
                         .examples("%string %millis %value")
                         .announces(Events.of(run -> announceSet(run, true)))
+                        .leaderless(Way.SET)
                         .does(run -> setExpiring(run, Deadlines.Form.MILLIS_FROM_NOW, "psetex")));
     }
 
@@ -161,6 +173,7 @@ public final class Strings {
                         .syntax("key value")
                         .examples("%string %value")
                         .announces(Events.ifWritten(KeyEvents.Type.STRING, "append"))
+                        .needsLeader(Reason.PART)
                         .does(this::append),
                 named("strlen")
                         .arity(2)
@@ -170,6 +183,7 @@ public final class Strings {
                         .summary("Returns the length of a value, in bytes.")
                         .syntax("key")
                         .examples("%string")
+                        .leaderless(Way.READ)
                         .does(Strings::strlen),
                 named("setrange")
                         .arity(4)
@@ -182,6 +196,7 @@ public final class Strings {
                         .syntax("key offset value")
                         .examples("%string %number %value")
                         .announces(Events.ifWritten(KeyEvents.Type.STRING, "setrange"))
+                        .needsLeader(Reason.PART)
                         .does(this::setrange),
                 named("getrange")
                         .arity(4)
@@ -193,6 +208,7 @@ public final class Strings {
                                 + " its end.")
                         .syntax("key start end")
                         .examples("%string 0 %number")
+                        .leaderless(Way.READ)
                         .does(Strings::getrange),
                 named("substr")
                         .arity(4)
@@ -203,6 +219,7 @@ public final class Strings {
                         .summary("Does what `GETRANGE` does.")
                         .syntax("key start end")
                         .examples("%string 1 -1")
+                        .leaderless(Way.READ)
                         .does(Strings::getrange));
     }
 
@@ -218,6 +235,7 @@ public final class Strings {
                         .summary("Returns the values of several keys, all from the same moment.")
                         .syntax("key [key ...]")
                         .examples("%string %string", "%counter %counter %counter")
+                        .leaderless(Way.READ)
                         .does(Strings::mget),
                 named("mset")
                         .arity(-3)
@@ -230,6 +248,7 @@ public final class Strings {
                         .syntax("key value [key value ...]")
                         .examples("%string %value %string %value")
                         .announces(Events.NONE.with(Events.NewKeys.EACH_IN_TURN))
+                        .leaderless(Way.SET)
                         .does(Strings::mset),
                 named("msetnx")
                         .arity(-3)
@@ -241,6 +260,7 @@ public final class Strings {
                         .syntax("key value [key value ...]")
                         .examples("%string %value %string %value")
                         .announces(Events.NONE.with(Events.NewKeys.EACH_IN_TURN))
+                        .needsLeader(Reason.SEVERAL)
                         .does(Strings::msetnx));
     }
 

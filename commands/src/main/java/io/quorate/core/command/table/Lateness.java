@@ -11,6 +11,7 @@ import io.quorate.core.command.Course;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Layout;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -56,6 +57,7 @@ public final class Lateness {
                 .syntax("table [field]")
                 .reach(Reach.tableAt(1, Reach.Need.READ))
                 .examples("%table time")
+                .leaderless(Way.LATENESS)
                 .does(execution -> run(execution, limits));
     }
 

@@ -7,6 +7,7 @@ import io.quorate.core.collection.Scored;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.Blocking;
 import io.quorate.core.command.element.BlockingPops;
@@ -28,6 +29,7 @@ final class BlockingSortedSetPops {
                                 + " and returns it with its key; waits for a member if there is none.")
                         .examples("%zset %zset %timeout")
                         .announces(Events.ifPopped(KeyEvents.Type.SORTED_SET, "zpopmin"))
+                        .needsLeader(Reason.NEWEST)
                         .does(run -> popSortedSet(run, true)),
                 BlockingPops.popAny(SortedSets.named("bzpopmax"))
                         .flags(FAST)
@@ -37,6 +39,7 @@ final class BlockingSortedSetPops {
                                 + " and returns it with its key; waits for a member if there is none.")
                         .examples("%zset %timeout")
                         .announces(Events.ifPopped(KeyEvents.Type.SORTED_SET, "zpopmax"))
+                        .needsLeader(Reason.NEWEST)
                         .does(run -> popSortedSet(run, false)),
                 BlockingPops.popSome(SortedSets.named("bzmpop"))
                         .complexity("O(K)+O(M*log(N)) where K is the number of keys, N the size of the sorted set and M"
@@ -46,6 +49,7 @@ final class BlockingSortedSetPops {
                         .syntax("timeout numkeys key [key ...] <MIN | MAX> [COUNT count]")
                         .examples("%timeout 2 %zset %zset MAX COUNT %count")
                         .announces(Events.of(SortedSets::announcePopFirst))
+                        .needsLeader(Reason.NEWEST)
                         .does(run -> {
                             long millis = Blocking.seconds(run, 1);
                             return BlockingPops.orWait(run, SortedSets.popFirst(run, 2), Head.SORTED_SET, millis);

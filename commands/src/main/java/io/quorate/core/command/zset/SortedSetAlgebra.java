@@ -18,6 +18,8 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.Building;
@@ -70,6 +72,7 @@ public final class SortedSetAlgebra {
                         .summary("Counts the members that are in all sorted sets, up to a limit.")
                         .syntax("numkeys key [key ...] [LIMIT limit]")
                         .examples("2 %zset %zset")
+                        .leaderless(Way.COMBINE)
                         .does(run -> countCommon(run, limits)));
     }
 
@@ -95,6 +98,7 @@ public final class SortedSetAlgebra {
                 .summary("Returns the " + what(kind) + ".")
                 .syntax("numkeys key [key ...]" + options(kind) + " [WITHSCORES]")
                 .examples("2 %zset %zset WITHSCORES")
+                .leaderless(Way.COMBINE)
                 .does(run -> list(run, limits, name, kind));
     }
 
@@ -125,6 +129,7 @@ public final class SortedSetAlgebra {
                 .syntax("destination numkeys key [key ...]" + options(kind))
                 .examples("%zset 2 %zset %zset")
                 .announces(Events.ifStored(KeyEvents.Type.SORTED_SET, name, 1))
+                .needsLeader(Reason.SEVERAL)
                 .does(new Storing(limits, name, kind));
     }
 

@@ -20,6 +20,8 @@ import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.Building;
 import io.quorate.core.command.zset.ScoreRange.By;
@@ -51,6 +53,7 @@ public final class SortedSetRanges {
                         .arity(-4)
                         .syntax("key start stop [BYSCORE | BYLEX] [REV] [LIMIT offset count] [WITHSCORES]")
                         .examples("%zset 0 99 WITHSCORES", "%zset +inf %number BYSCORE REV LIMIT 0 10")
+                        .leaderless(Way.RANGE)
                         .does(run -> RangeRequest.named("zrange", run).reply()),
                 SortedSets.named("zrangestore")
                         .arity(-5)
@@ -63,6 +66,7 @@ public final class SortedSetRanges {
                         .syntax("dst src min max [BYSCORE | BYLEX] [REV] [LIMIT offset count]")
                         .examples("%zset %zset 0 %number")
                         .announces(Events.ifStored(KeyEvents.Type.SORTED_SET, "zrangestore", 1))
+                        .needsLeader(Reason.SEVERAL)
                         .does(new Storing(limits)));
     }
 
@@ -116,7 +120,7 @@ public final class SortedSetRanges {
     }
 
     private static Command.Declaration older(String name, String since, String replacedBy, String what) {
-        return reading(name, since, COST, "Returns " + what + ".").arity(-4).deprecated("6.2.0", replacedBy);
+        return reading(name, since, COST, "Returns " + what + ".").arity(-4).deprecated("6.2.0", replacedBy).leaderless(Way.RANGE);
     }
 
     private static List<Command> counted() {
@@ -131,6 +135,7 @@ public final class SortedSetRanges {
                 .flags(FAST)
                 .syntax("key min max")
                 .examples(by == By.NAME ? "%lex [%member +" : "%zset %number +inf")
+                .leaderless(Way.COUNT_RANGE)
                 .does(run -> {
                     ScoreRange.Unresolved range = ScoreRange.of(run, by, 2, false);
                     return Reply.integer(range.in(SortedSets.read(run, 1)).count());
@@ -160,6 +165,7 @@ public final class SortedSetRanges {
                             case NAME -> "%lex - [%member";
                         })
                 .announces(Events.ifResult(KeyEvents.Type.SORTED_SET, name))
+                .leaderless(Way.REMOVE_RANGE)
                 .does(new Removing(limits, by));
     }
 

@@ -16,11 +16,15 @@ import io.quorate.core.collection.Ranking;
 import io.quorate.core.collection.Scored;
 import io.quorate.core.command.Announcer;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.ElementNames;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Numbers;
+import io.quorate.core.command.OptionWords;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.CountedKeys;
@@ -51,7 +55,7 @@ public final class SortedSets {
     }
 
     static Command.Declaration named(String name) {
-        return Command.named(name).group("sorted-set").categories(Command.Category.SORTEDSET);
+        return Command.named(name).group("sorted-set").categories(Command.Category.SORTEDSET).collection(Head.SORTED_SET);
     }
 
     private static List<Command> writing() {
@@ -68,6 +72,9 @@ public final class SortedSets {
                                 "%zset %number %value",
                                 "%zset %number %member", "%zset GT CH %number %member", "%lex 0 %value")
                         .announces(Events.of(SortedSets::announceAdd))
+                        .leaderless(Way.CHANGE_NAMED)
+                        .elements(ElementNames.from(3, 2))
+                        .options(OptionWords.leading(2, List.of("NX", "XX", "GT", "LT"), List.of("CH", "INCR")))
                         .does(run -> new ScoreUpdate(run).carryOut()),
                 named("zincrby")
                         .arity(4)
@@ -79,6 +86,8 @@ public final class SortedSets {
                         .syntax("key increment member")
                         .examples("%zset %count %member")
                         .announces(Events.ifWritten(KeyEvents.Type.SORTED_SET, "zincr"))
+                        .leaderless(Way.INCREMENT_NAMED)
+                        .elements(ElementNames.one(3))
                         .does(SortedSets::increment),
                 named("zrem")
                         .arity(-3)
@@ -90,6 +99,8 @@ public final class SortedSets {
                         .syntax("key member [member ...]")
                         .examples("%zset %member")
                         .announces(Events.ifResult(KeyEvents.Type.SORTED_SET, "zrem"))
+                        .leaderless(Way.CHANGE_NAMED)
+                        .elements(ElementNames.from(2, 1))
                         .does(SortedSets::remove),
                 named("zmpop")
                         .arity(-4)
@@ -103,14 +114,17 @@ public final class SortedSets {
                         .syntax("numkeys key [key ...] <MIN | MAX> [COUNT count]")
                         .examples("2 %zset %zset MIN COUNT %count")
                         .announces(Events.of(SortedSets::announcePopFirst))
+                        .needsLeader(Reason.SEVERAL)
                         .does(run -> popFirst(run, 1)),
                 pop("zpopmin", "Removes the members with the lowest scores from a sorted set and returns them.")
                         .examples("%zset", "%zset %count")
                         .announces(Events.ifResult(KeyEvents.Type.SORTED_SET, "zpopmin"))
+                        .needsLeader(Reason.NEWEST)
                         .does(run -> pop(run, true)),
                 pop("zpopmax", "Removes the members with the highest scores from a sorted set and returns them.")
                         .examples("%zset", "%zset %count")
                         .announces(Events.ifResult(KeyEvents.Type.SORTED_SET, "zpopmax"))
+                        .needsLeader(Reason.NEWEST)
                         .does(run -> pop(run, false)));
     }
 
@@ -135,6 +149,7 @@ public final class SortedSets {
                         .summary("Returns the number of members of a sorted set.")
                         .syntax("key")
                         .examples("%zset")
+                        .leaderless(Way.COUNT)
                         .does(run -> Reply.integer(read(run, 1).count())),
                 named("zscore")
                         .arity(3)
@@ -144,6 +159,8 @@ public final class SortedSets {
                         .summary("Returns the score of a member.")
                         .syntax("key member")
                         .examples("%zset %member")
+                        .leaderless(Way.READ_NAMED)
+                        .elements(ElementNames.one(2))
                         .does(run -> score(read(run, 1), run.argument(2))),
                 named("zmscore")
                         .arity(-3)
@@ -154,12 +171,18 @@ public final class SortedSets {
                         .summary("Returns the scores of several members.")
                         .syntax("key member [member ...]")
                         .examples("%zset %member %member")
+                        .leaderless(Way.READ_NAMED)
+                        .elements(ElementNames.from(2, 1))
                         .does(SortedSets::scores),
                 rank("zrank", "Returns the rank of a member, counted from 0 at the lowest score.")
                         .examples("%zset %member")
+                        .leaderless(Way.RANK)
+                        .elements(ElementNames.one(2))
                         .does(run -> rank(run, false)),
                 rank("zrevrank", "Returns the rank of a member, counted from 0 at the highest score.")
                         .examples("%zset %member", "%zset %member WITHSCORE")
+                        .leaderless(Way.REVERSE_RANK)
+                        .elements(ElementNames.one(2))
                         .does(run -> rank(run, true)),
                 named("zrandmember")
                         .arity(-2)
@@ -171,6 +194,7 @@ public final class SortedSets {
                         .summary("Returns random members: distinct ones, or with repetition if the count is negative.")
                         .syntax("key [count [WITHSCORES]]")
                         .examples("%zset", "%zset %count WITHSCORES", "%zset -%count")
+                        .leaderless(Way.PICK)
                         .does(SortedSets::random),
                 named("zscan")
                         .arity(-3)
@@ -183,6 +207,7 @@ public final class SortedSets {
                                 + " ends.")
                         .syntax("key cursor [MATCH pattern] [COUNT count]")
                         .examples("%zset 0 COUNT 100")
+                        .leaderless(Way.SCAN)
                         .does(SortedSets::scan));
     }
 

@@ -13,6 +13,7 @@ import io.quorate.core.command.Databases;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Gathering;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Rule;
@@ -102,7 +103,7 @@ public record TransactionCommands(
     }
 
     private static Command.Declaration named(String name) {
-        return Command.named(name).group(GROUP).categories(Command.Category.TRANSACTION);
+        return Command.named(name).group(GROUP).categories(Command.Category.TRANSACTION).needsLeader(Reason.TRANSACTION);
     }
 
     private Reply multi(Execution execution) {

@@ -7,6 +7,7 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.HelpText;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.scatter.Sums;
@@ -92,6 +93,7 @@ public final class Salt implements Execution.Interceptor {
                                 "Adds to a counter as `INCRBY` does, but answers `OK`. So in a table with `salt` it touches only one part of the key.")
                         .syntax("key increment")
                         .examples("%counter %count")
+                        .needsLeader(Reason.SALT)
                         .does(this::addUnsalted))
                 .subcommand(HelpText.of("COUNTER", "tables", HELP, "0.1.0"))
                 .does(execution -> Reply.error(Errors.unknownSubcommand("counter", execution.argument(1))));
