@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.command.Command;
-import io.quorate.core.command.CommandNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -71,9 +70,13 @@ class RightsTest {
         assertThat(allCommands())
                 .filteredOn(Command::isListed)
                 .allSatisfy(each -> grant("+" + each.name() + " -" + each.name()))
-                .allSatisfy(each -> assertThat(CommandNames.isContainer(each.name()))
-                        .as(each.name())
-                        .isEqualTo(!each.subcommands().isEmpty()));
+                .allSatisfy(each -> {
+                    if (each.name().contains("|")) return;
+                    // Only a command without subcommands can be allowed with any first argument.
+                    assertThat(admin.ask("ACL SETUSER u +" + each.name() + "|nosuch", 1))
+                            .as(each.name())
+                            .startsWith(each.subcommands().isEmpty() ? "+OK" : "-ERR");
+                });
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.quorate.core.acl;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Command.Category;
-import io.quorate.core.command.CommandNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -11,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The commands that a selector allows: all or none, then changed by rules in their order.
 ///
-/// The last rule that covers a command decides. Its verdict is kept by the command's number, so a check costs one look
-/// into an array.
+/// The last rule that covers a command decides. Its verdict is kept by the number of the command's name, so a check
+/// costs the same for any number of rules.
 final class CommandRights {
     /// Most rules: some times the number of commands. Only rules about first arguments can be more.
     private static final int RULES_MAX = 2_000;
@@ -38,11 +37,13 @@ final class CommandRights {
     private final boolean isAll;
 
     /// Verdicts by the commands' numbers, filled when first needed. Threads that race write the same value.
-    private final byte[] verdicts = new byte[CommandNames.count()];
+    /// Empty without rules, so that a program whose users have none does not load the declarations.
+    private final byte[] verdicts;
 
     private CommandRights(boolean beginsWithAll, List<Rule> rules) {
         this.beginsWithAll = beginsWithAll;
         this.rules = List.copyOf(rules);
+        verdicts = new byte[rules.isEmpty() ? 0 : RuleNames.count()];
         isAll = beginsWithAll && rules.stream().allMatch(Rule::allows);
     }
 
@@ -63,7 +64,7 @@ final class CommandRights {
         String name = Words.lower(word.substring(1));
         Category category = categoryOf(name);
         if (category == null)
-            check(name, allows, isOtherName.or(each -> CommandNames.numberOf(each) != CommandNames.NONE));
+            check(name, allows, isOtherName.or(each -> RuleNames.numberOf(each) != RuleNames.NONE));
         List<Rule> next = new ArrayList<>(rules);
         next.removeIf(rule -> rule.name().equals(name) || isBelow(rule.name(), name));
         next.add(new Rule(allows, name, category));
@@ -85,7 +86,7 @@ final class CommandRights {
         if (!isKnown.test(command)) throw WrongRule.unknownName();
         if (command.contains("|")) throw new WrongRule("Allowing first-arg of a subcommand is not supported");
         if (bar == name.length() - 1) throw WrongRule.syntax();
-        if (CommandNames.isContainer(command)) throw WrongRule.unknownName();
+        if (RuleNames.isContainer(command)) throw WrongRule.unknownName();
         if (Words.hasSpaces(name)) throw WrongRule.syntax();
     }
 
@@ -106,11 +107,12 @@ final class CommandRights {
     /// @param arguments the name first
     boolean allow(Command command, byte[][] arguments) {
         if (isAll) return true;
-        int number = command.number();
-        byte verdict = number == CommandNames.NONE ? UNKNOWN : verdicts[number];
+        if (rules.isEmpty()) return command.is(Command.Flag.NO_AUTH);
+        int number = RuleNames.numberOf(command.name());
+        byte verdict = number == RuleNames.NONE ? UNKNOWN : verdicts[number];
         if (verdict == UNKNOWN) {
             verdict = verdictOn(command);
-            if (number != CommandNames.NONE) verdicts[number] = verdict;
+            if (number != RuleNames.NONE) verdicts[number] = verdict;
         }
         if (verdict != BY_FIRST_ARGUMENT) return verdict == ALLOWED;
         return arguments.length > 1 && allowFirstArgument(command, arguments[1]);

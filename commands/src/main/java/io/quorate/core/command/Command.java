@@ -14,9 +14,9 @@ import java.util.function.Supplier;
 /// The single declaration of a command, read by parsing, routing, `COMMAND`, the manual and the tests.
 ///
 /// @param name lower case; `container|sub` for a subcommand
-/// @param number that of the name among [CommandNames]
 /// @param arity number of arguments, the name included; negative: at least that many
 /// @param flags properties of the command, such as whether it writes and where it may run
+/// @param traits more properties, which `COMMAND` does not print
 /// @param keys positions of its keys among the arguments, and how it uses them
 /// @param channels positions of its shard channels: clients with a map of the slots route by them, this node does not
 /// @param reach finds the keys that a request is about without naming them; empty if rights on keys do not apply
@@ -32,9 +32,9 @@ import java.util.function.Supplier;
 /// @param body the implementation; that of a container replies when no subcommand matches
 public record Command(
         String name,
-        int number,
         int arity,
         Set<Flag> flags,
+        Set<Trait> traits,
         List<KeyRange> keys,
         List<KeyRange> channels,
         Optional<Reach.Finder> reach,
@@ -102,6 +102,20 @@ public record Command(
         }
     }
 
+    /// Properties that Redis has no flag for, and that one part of a node asks about.
+    public enum Trait {
+        /// Looks at its keys without using them, as in Redis: eviction and idle times do not count it.
+        LOOKS_ONLY,
+        /// Is about all keys, and a transaction over all partitions can run it.
+        SPANS_PARTITIONS,
+        /// Has no keys, and does the same at the leader of a transaction's keys as on its client's shard.
+        SAME_ANYWHERE,
+        /// Is noted in the audit log without being in `@admin`: it changes a whole database or its code.
+        AUDITED,
+        /// Allowed for a client that has subscriptions and speaks RESP2.
+        FOR_SUBSCRIBERS
+    }
+
     /// ACL categories, in the order in which `COMMAND` prints them.
     public enum Category {
         KEYSPACE,
@@ -151,6 +165,12 @@ public record Command(
         return Collections.unmodifiableSet(flags);
     }
 
+    /// The traits. The set itself is not wrapped, as that of the flags.
+    @Override
+    public Set<Trait> traits() {
+        return Collections.unmodifiableSet(traits);
+    }
+
     /// Typical requests, the most typical first. A container has none, unless it also runs without a subcommand.
     public List<Example> examples() {
         if (!docs.examples().isEmpty())
@@ -164,6 +184,11 @@ public record Command(
     /// True if the command has a flag.
     public boolean is(Flag flag) {
         return flags.contains(flag);
+    }
+
+    /// True if the command has a trait.
+    public boolean is(Trait trait) {
+        return traits.contains(trait);
     }
 
     /// Runs the command's body, and announces what it did to keys once the run is known to count.
@@ -182,7 +207,7 @@ public record Command(
 
     /// True if the command counts as a use of its keys, for eviction and idle times.
     public boolean usesKeys() {
-        return !keys.isEmpty() && CommandNames.isUse(number);
+        return !keys.isEmpty() && !is(Trait.LOOKS_ONLY);
     }
 
     /// As [#run(Execution)], for a piece of the command's work.
@@ -293,6 +318,7 @@ public record Command(
         private final String name;
         private int arity;
         private final EnumSet<Flag> flags = EnumSet.noneOf(Flag.class);
+        private final EnumSet<Trait> traits = EnumSet.noneOf(Trait.class);
         private final List<KeyRange> keys = new ArrayList<>();
         private final List<KeyRange> channels = new ArrayList<>();
         private Optional<Reach.Finder> reach = Optional.empty();
@@ -326,6 +352,11 @@ public record Command(
 
         public Declaration flags(Flag... values) {
             flags.addAll(List.of(values));
+            return this;
+        }
+
+        public Declaration traits(Trait... values) {
+            traits.addAll(List.of(values));
             return this;
         }
 
@@ -456,9 +487,9 @@ public record Command(
         public Command does(Body body) {
             return new Command(
                     name,
-                    CommandNames.numberOf(name),
                     arity,
                     flags.clone(),
+                    traits.clone(),
                     List.copyOf(keys),
                     List.copyOf(channels),
                     reach,

@@ -8,6 +8,7 @@ import static io.quorate.core.command.Command.Flag.STALE;
 import static io.quorate.core.command.Command.Flag.WRITE;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Glob;
@@ -117,6 +118,7 @@ public final class FunctionCommands {
                         .flags(WRITE, DENYOOM, NOSCRIPT)
                         .tips(ONE_PART, ALL_SUCCEEDED)
                         .complexity("O(1) (considering compilation time is redundant)")
+                        .traits(Trait.AUDITED)
                         .summary("Creates a library.")
                         .syntax("[REPLACE] function-code")
                         .examples("REPLACE %library")
@@ -126,6 +128,7 @@ public final class FunctionCommands {
                         .arity(3)
                         .flags(WRITE, NOSCRIPT)
                         .tips(ONE_PART, ALL_SUCCEEDED)
+                        .traits(Trait.AUDITED)
                         .summary("Deletes a library and its functions.")
                         .syntax("library-name")
                         .examples("%function")
@@ -139,6 +142,7 @@ public final class FunctionCommands {
                         .flags(WRITE, NOSCRIPT)
                         .tips(ONE_PART, ALL_SUCCEEDED)
                         .complexity("O(N) where N is the number of functions deleted")
+                        .traits(Trait.AUDITED)
                         .summary("Deletes all libraries and functions.")
                         .syntax("[ASYNC | SYNC]")
                         .examples("", "ASYNC")
@@ -164,6 +168,7 @@ public final class FunctionCommands {
                         .flags(WRITE, DENYOOM, NOSCRIPT)
                         .tips(ONE_PART, ALL_SUCCEEDED)
                         .complexity("O(N) where N is the number of functions on the payload")
+                        .traits(Trait.AUDITED)
                         .summary("Restores all libraries from a payload.")
                         .syntax("serialized-value [FLUSH | APPEND | REPLACE]")
                         .examples("%library-dump REPLACE")
@@ -182,6 +187,7 @@ public final class FunctionCommands {
                         .arity(2)
                         .flags(NOSCRIPT, ALLOW_BUSY)
                         .tips(ONE_PART, "response_policy:one_succeeded")
+                        .traits(Trait.AUDITED)
                         .summary("Terminates a function during execution.")
                         .does(run -> spread.kill(true, run.isAlone())))
                 .subcommand(named("help")

@@ -11,6 +11,7 @@ import static io.quorate.core.command.Command.Flag.SKIP_MONITOR;
 import static io.quorate.core.command.Command.Flag.STALE;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
@@ -134,6 +135,7 @@ public final class ScriptCommands {
                         .summary("Determines whether server-side Lua scripts exist in the script cache.")
                         .syntax("sha1 [sha1 ...]")
                         .examples("%sha")
+                        .traits(Trait.SAME_ANYWHERE)
                         .does(this::exists))
                 .subcommand(named("script|debug", "3.2.0")
                         .arity(3)
@@ -157,12 +159,14 @@ public final class ScriptCommands {
                         .summary("Removes all server-side Lua scripts from the script cache.")
                         .syntax("[ASYNC | SYNC]")
                         .examples("", "ASYNC")
+                        .traits(Trait.AUDITED)
                         .does(this::flush))
                 .subcommand(named("script|kill", "2.6.0")
                         .arity(2)
                         .flags(NOSCRIPT, ALLOW_BUSY)
                         .tips("request_policy:all_shards", "response_policy:one_succeeded")
                         .summary("Terminates a server-side Lua script during execution.")
+                        .traits(Trait.AUDITED)
                         .does(run -> spread.kill(false, run.isAlone())))
                 .subcommand(named("script|load", "2.6.0")
                         .arity(3)
@@ -172,6 +176,7 @@ public final class ScriptCommands {
                         .summary("Loads a server-side Lua script to the script cache.")
                         .syntax("script")
                         .examples("%script")
+                        .traits(Trait.SAME_ANYWHERE)
                         .does(this::load))
                 .does(execution -> Reply.error(Errors.unknownSubcommand("script", execution.argument(1))));
     }

@@ -9,6 +9,7 @@ import static io.quorate.core.command.Command.Flag.STALE;
 import static io.quorate.core.command.Command.Flag.UNQUEUED;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
@@ -58,6 +59,7 @@ final class ConnectionCommands {
                         .summary("Returns the server's liveliness response.")
                         .syntax("[message]")
                         .examples("", "%value")
+                        .traits(Trait.SAME_ANYWHERE, Trait.FOR_SUBSCRIBERS)
                         .does(ConnectionCommands::ping),
                 named("echo")
                         .arity(2)
@@ -65,18 +67,21 @@ final class ConnectionCommands {
                         .summary("Returns the given string.")
                         .syntax("message")
                         .examples("%value")
+                        .traits(Trait.SAME_ANYWHERE)
                         .does(execution -> Reply.bulk(execution.argument(1))),
                 named("quit")
                         .arity(-1)
                         .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY, UNQUEUED)
                         .summary("Closes the connection.")
                         .deprecated("7.2.0", "just closing the connection")
+                        .traits(Trait.FOR_SUBSCRIBERS)
                         .does(_ -> new Reply.Closing(Reply.OK)),
                 named("reset")
                         .arity(1)
                         .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY, UNQUEUED)
                         .since("6.2.0")
                         .summary("Resets the connection to the state of a new one.")
+                        .traits(Trait.FOR_SUBSCRIBERS)
                         .does(this::reset));
     }
 

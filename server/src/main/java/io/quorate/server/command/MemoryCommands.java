@@ -4,6 +4,7 @@ import static io.quorate.core.command.Command.Flag.READONLY;
 
 import io.quorate.core.collection.Extent;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.HelpText;
@@ -55,6 +56,7 @@ final class MemoryCommands {
                         .syntax("key [SAMPLES count]")
                         .examples("%key")
                         .leaderless(Way.DESCRIBE)
+                        .traits(Trait.LOOKS_ONLY)
                         .does(MemoryCommands::usage))
                 .subcommand(HelpText.of("MEMORY", "server", HELP))
                 .does(execution -> Reply.error(Errors.unknownSubcommand("memory", execution.argument(1))));

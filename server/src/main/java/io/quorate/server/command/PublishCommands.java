@@ -8,6 +8,7 @@ import static io.quorate.core.command.Command.Flag.PUBSUB;
 import static io.quorate.core.command.Command.Flag.STALE;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Glob;
@@ -125,11 +126,11 @@ final class PublishCommands {
     }
 
     private static Command.Declaration beginning(Kind kind, String since, String summary, String syntax) {
-        return named(kind.beginning(), since, summary).arity(-2).flags(NOSCRIPT).syntax(syntax);
+        return named(kind.beginning(), since, summary).arity(-2).flags(NOSCRIPT).syntax(syntax).traits(Trait.FOR_SUBSCRIBERS);
     }
 
     private static Command.Declaration end(Kind kind, String since, String summary, String syntax) {
-        return named(kind.end(), since, summary).arity(-1).flags(NOSCRIPT).syntax(syntax);
+        return named(kind.end(), since, summary).arity(-1).flags(NOSCRIPT).syntax(syntax).traits(Trait.FOR_SUBSCRIBERS);
     }
 
     private static Command.Declaration publishing(String name, String since, String summary, String syntax) {

@@ -11,6 +11,7 @@ import static io.quorate.core.command.Command.Flag.NO_MULTI;
 import static io.quorate.core.command.Command.Flag.STALE;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.HelpText;
@@ -45,6 +46,7 @@ final class ServerCommands {
                         .tips("nondeterministic_output")
                         .since("2.6.0")
                         .summary("Returns the server time.")
+                        .traits(Trait.SAME_ANYWHERE)
                         .does(ServerCommands::time),
                 named("role")
                         .arity(1)

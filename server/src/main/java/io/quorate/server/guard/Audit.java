@@ -1,6 +1,7 @@
 package io.quorate.server.guard;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.Secrets;
 import io.quorate.server.config.AbuseKeys;
 import io.quorate.server.config.Configuration;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The audit log: one line of JSON for each login, refusal and administrative command. Any thread may call.
@@ -27,19 +27,6 @@ public final class Audit implements AutoCloseable {
 
     /// An audit log that keeps nothing.
     public static final Audit OFF = new Audit(null);
-
-    /// Commands that change a whole database or its code, although they are not in `@admin`.
-    private static final Set<String> FAR_REACHING = Set.of(
-            "flushall",
-            "flushdb",
-            "swapdb",
-            "function|load",
-            "function|delete",
-            "function|flush",
-            "function|restore",
-            "function|kill",
-            "script|flush",
-            "script|kill");
 
     private final @Nullable AuditWriter writer;
 
@@ -100,7 +87,7 @@ public final class Audit implements AutoCloseable {
 
     /// Notes a request that begins, if its command is an administrative one.
     public void began(Origin origin, String user, Command command, byte[][] request) {
-        if (writer == null || !command.is(Command.Flag.ADMIN) && !FAR_REACHING.contains(command.name())) return;
+        if (writer == null || !command.is(Command.Flag.ADMIN) && !command.is(Trait.AUDITED)) return;
         List<byte[]> shown = List.of(Secrets.hidden(request, AbuseKeys::isPlain));
         List<byte[]> arguments = shown.subList(command.name().indexOf('|') < 0 ? 1 : 2, shown.size());
         did(origin, Via.CLIENT, user, command.name(), arguments);

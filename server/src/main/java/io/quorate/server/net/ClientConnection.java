@@ -8,6 +8,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.quorate.core.command.Caller;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.ReplySize;
 import io.quorate.core.identity.User;
@@ -27,7 +28,6 @@ import io.quorate.server.resp.ProtocolException;
 import io.quorate.server.stats.Traffic;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A client connection: passes its requests to the shard, and the shard's replies to its socket.
@@ -36,18 +36,6 @@ import org.jspecify.annotations.Nullable;
 /// the shard's thread.
 @SuppressWarnings("FutureReturnValueIgnored") // channelInactive reports how a write or a close ended
 public final class ClientConnection extends ChannelInboundHandlerAdapter implements Client {
-    /// The commands of a client that has subscriptions and speaks RESP2.
-    private static final Set<String> SUBSCRIBER_COMMANDS = Set.of(
-            "subscribe",
-            "unsubscribe",
-            "psubscribe",
-            "punsubscribe",
-            "ssubscribe",
-            "sunsubscribe",
-            "ping",
-            "quit",
-            "reset");
-
     /// Largest buffer of input that waits for the reading of other sockets. It does not count as the client's memory.
     private static final int WAITING_INPUT_BYTES_MAX = 4 * 1024;
 
@@ -337,7 +325,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /// In RESP2 a client with subscriptions cannot tell replies from messages. So it may send few commands.
     @Override
     public @Nullable Reply refusal(Command command) {
-        if (!isOnlySubscriber() || SUBSCRIBER_COMMANDS.contains(command.name())) {
+        if (!isOnlySubscriber() || command.is(Trait.FOR_SUBSCRIBERS)) {
             Reply refusal = clients.monitors().refusal(this, command);
             return refusal != null ? refusal : throttle.refusal(command);
         }

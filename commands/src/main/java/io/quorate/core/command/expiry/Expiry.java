@@ -10,6 +10,7 @@ import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
 import io.quorate.core.command.Announcer;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
@@ -105,7 +106,7 @@ public final class Expiry {
                 .arity(2)
                 .flags(READONLY, FAST)
                 .keys(KeyRange.one(1, RO, ACCESS))
-                .syntax("key").leaderless(Way.READ_DEADLINE);
+                .syntax("key").leaderless(Way.READ_DEADLINE).traits(Trait.LOOKS_ONLY);
     }
 
     private static Reply expire(Execution execution, Deadlines.Form form, String name) {

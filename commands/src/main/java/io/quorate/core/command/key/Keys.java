@@ -17,6 +17,7 @@ import io.quorate.core.collection.Blocks;
 import io.quorate.core.collection.Copying;
 import io.quorate.core.collection.Making;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Databases;
 import io.quorate.core.command.Errors;
@@ -82,6 +83,7 @@ public final class Keys {
                         .apart(KeysApart::counted)
                         .complexity("O(N) where N is the number of keys")
                         .leaderless(Way.LOOK)
+                        .traits(Trait.LOOKS_ONLY)
                         .summary("Returns how many of the keys exist; a key that is named twice counts twice.")
                         .syntax("key [key ...]")
                         .examples("%key", "%key %key")
@@ -104,6 +106,7 @@ public final class Keys {
                         .flags(READONLY, FAST)
                         .keys(KeyRange.one(1, RO))
                         .leaderless(Way.LOOK)
+                        .traits(Trait.LOOKS_ONLY)
                         .summary("Returns the type of a key's value; `none` if the key does not exist.")
                         .syntax("key")
                         .examples("%key")

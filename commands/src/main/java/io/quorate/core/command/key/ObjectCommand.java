@@ -5,6 +5,7 @@ import static io.quorate.core.command.Command.Flag.READONLY;
 import static io.quorate.core.command.Command.Flag.STALE;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.Encodings;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
@@ -75,7 +76,7 @@ public final class ObjectCommand {
                 .since(since)
                 .summary(summary)
                 .syntax("key")
-                .examples("%key");
+                .examples("%key").traits(Trait.LOOKS_ONLY);
     }
 
     private static Command.Body about(Answer answer) {

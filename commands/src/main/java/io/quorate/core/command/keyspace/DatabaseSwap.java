@@ -7,6 +7,7 @@ import io.quorate.core.collection.Copying;
 import io.quorate.core.collection.Making;
 import io.quorate.core.command.Announcer;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Databases;
 import io.quorate.core.command.Events;
@@ -63,6 +64,7 @@ public final class DatabaseSwap implements Command.Body {
                 .reach(_ -> Reach.WRITES_ALL)
                 .announces(Events.of(Announcer::forgetRemoved).with(Events.NewKeys.OWN))
                 .needsLeader(Reason.SEVERAL)
+                .traits(Trait.SPANS_PARTITIONS, Trait.AUDITED)
                 .does(new DatabaseSwap(limits));
     }
 

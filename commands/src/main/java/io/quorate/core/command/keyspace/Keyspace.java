@@ -5,6 +5,7 @@ import static io.quorate.core.command.Command.Flag.READONLY;
 import static io.quorate.core.command.Command.Flag.WRITE;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
@@ -21,14 +22,11 @@ import java.util.function.Consumer;
 
 /// Commands on all keys: count, list, pick at random, delete.
 public final class Keyspace {
-    private static final List<String> SPANNING =
-            List.of("dbsize", "keys", "scan", "randomkey", "flushdb", "flushall", "swapdb");
-
     private Keyspace() {}
 
     /// True for the commands about all keys that a transaction over all partitions can run.
     public static boolean maySpan(Command command) {
-        return command.isAboutAllKeys() && SPANNING.contains(command.name());
+        return command.is(Trait.SPANS_PARTITIONS);
     }
 
     public static List<Command> commands(CommandLimits limits) {
@@ -88,7 +86,7 @@ public final class Keyspace {
     }
 
     private static Command.Declaration named(String name, String group) {
-        return Command.named(name).group(group).categories(Command.Category.KEYSPACE);
+        return Command.named(name).group(group).categories(Command.Category.KEYSPACE).traits(Trait.SPANS_PARTITIONS);
     }
 
     private static Command flush(String name, String summary, Consumer<Execution> clearing) {
@@ -104,6 +102,7 @@ public final class Keyspace {
                 .examples("", "ASYNC")
                 .reach(_ -> Reach.WRITES_ALL)
                 .leaderless(Way.FLUSH)
+                .traits(Trait.AUDITED)
                 .does(run -> clear(run, clearing));
     }
 

@@ -3,6 +3,7 @@ package io.quorate.core.shard.multi;
 import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.Databases;
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.request.Attachments.Tag;
@@ -29,8 +30,6 @@ public final class MultiState {
     private static final Tag<MultiState> STATE = new Tag<>();
     private static final byte[][] UNWATCH = {"UNWATCH".getBytes(StandardCharsets.US_ASCII)};
     private static final byte[][] MULTI = {"MULTI".getBytes(StandardCharsets.US_ASCII)};
-
-    private static final List<String> SAME_ANYWHERE = List.of("echo", "ping", "script|exists", "script|load", "time");
 
     /// Commands queued since `MULTI`; null outside a transaction.
     @Nullable
@@ -148,7 +147,7 @@ public final class MultiState {
                 || command.is(Command.Flag.PUBSUB) && !command.is(Command.Flag.NOSCRIPT)
                 || Databases.isSelect(command)
                 || TransactionCommands.isOwn(command)
-                || SAME_ANYWHERE.contains(command.name());
+                || command.is(Trait.SAME_ANYWHERE);
     }
 
     /// All keys of a request's commands if it could write; else none.

@@ -9,6 +9,7 @@ import static io.quorate.core.command.Command.Flag.STALE;
 import static io.quorate.core.command.Command.Flag.UNQUEUED;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.Databases;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Gathering;
@@ -68,6 +69,7 @@ public record TransactionCommands(
                         .since("1.2.0")
                         .flags(NOSCRIPT, LOADING, STALE, FAST, UNQUEUED, ALLOW_BUSY)
                         .summary("Starts a transaction.")
+                        .traits(Trait.LOOKS_ONLY)
                         .does(this::multi),
                 named("exec")
                         .arity(1)
