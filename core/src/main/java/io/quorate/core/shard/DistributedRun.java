@@ -1,5 +1,6 @@
 package io.quorate.core.shard;
 
+import io.quorate.core.command.Continuation;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.once.OncePrefix;
@@ -9,6 +10,8 @@ import io.quorate.core.shard.request.Run;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.shard.request.WaitReason;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Runs a request as a transaction over several partitions, which this shard coordinates: see `SpanningRequests`.
 record DistributedRun(ShardContext shard, Features features, Responder responder) implements Run {
@@ -19,8 +22,17 @@ record DistributedRun(ShardContext shard, Features features, Responder responder
     }
 
     @Override
+    public @Nullable Continuation restOf(Request request) {
+        return Objects.requireNonNull(request.source()).rest();
+    }
+
+    @Override
+    public Verdict conclude(Request request, Execution execution, Reply reply, long beganNanos) {
+        return features.idleTimes.conclude(request, execution, beganNanos);
+    }
+
+    @Override
     public Verdict commit(Request request, Execution execution, Reply reply, long beganNanos) {
-        features.longScript.free(request); // the script has ended, and its commit needs no place
         long done = execution.transaction().isReadOnly() ? 0 : 1;
         Reply its = features.spanning.requests.replyOf(request, reply);
         return features.spanning.requests.commit(request, execution, its, () -> {
@@ -40,7 +52,6 @@ record DistributedRun(ShardContext shard, Features features, Responder responder
 
     @Override
     public Verdict tooLarge(Request request, Execution execution, String bound, long beganNanos) {
-        features.longScript.free(request);
         return features.spanning.requests.dropRun(request, bound);
     }
 

@@ -2,6 +2,7 @@ package io.quorate.core.shard;
 
 import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 
+import io.quorate.core.command.Continuation;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reply;
@@ -20,6 +21,7 @@ import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Runs a request on this shard's copy of its partition, and appends its writes to that log as one record.
 ///
@@ -32,7 +34,6 @@ record LocalRun(ShardContext shard, Features features, Backpressure backpressure
 
     @Override
     public Verdict begin(Request request) {
-        if (features.longScript.isOf(request.connection())) return CONTINUE; // the script keeps the partition
         Verdict verdict = features.snapshots.open(request);
         return verdict.goesOn() && request.source() == null ? holdUp(request) : verdict;
     }
@@ -69,6 +70,18 @@ record LocalRun(ShardContext shard, Features features, Backpressure backpressure
 
     static boolean isReadOfAll(Request request) {
         return request.command().isAboutAllKeys() && !request.target().mayWrite();
+    }
+
+    @Override
+    public @Nullable Continuation restOf(Request request) {
+        return features.pieces.restOf(request);
+    }
+
+    @Override
+    public Verdict conclude(Request request, Execution execution, Reply reply, long beganNanos) {
+        Verdict verdict = features.pieces.awaitBuilds(request, execution.transaction(), reply);
+        if (verdict.goesOn()) verdict = features.idleTimes.conclude(request, execution, beganNanos);
+        return verdict.goesOn() ? features.pieces.takePlace(request, reply) : verdict;
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Holder;
 import io.quorate.core.shard.request.Request;
-import io.quorate.core.shard.request.RowSource;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.shard.request.WaitReason;
@@ -20,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Requests with more work than fits into one turn. Each does one piece a turn.
+/// Requests within one partition with more work than fits into one turn. Each does one piece a turn.
 ///
 /// Those that need much memory, or keys that stand still, run one at a time: see [LongRun].
 public final class Pieces implements Holder {
@@ -68,8 +67,6 @@ public final class Pieces implements Holder {
     /// The rest of a request; null if its first piece is still to be done.
     @Nullable
     public Continuation restOf(Request request) {
-        RowSource source = request.source();
-        if (source != null && request.target().spans()) return source.rest();
         Progress progress = request.find(STATE);
         return progress != null
                 ? progress.rest
@@ -78,14 +75,13 @@ public final class Pieces implements Holder {
 
     /// Drops a run that would change a reserved key.
     public Verdict awaitBuilds(Request request, Transaction run, Reply reply) {
-        if (request.target().spans() || !reservations.holdsUp(request, run, reply)) return CONTINUE;
+        if (!reservations.holdsUp(request, run, reply)) return CONTINUE;
         free(request);
         return new Verdict.Wait(WaitReason.KEYS);
     }
 
     /// Drops the first piece of a request that must run alone, unless the place is free.
     public Verdict takePlace(Request request, Reply reply) {
-        if (request.target().spans()) return CONTINUE;
         boolean isExclusive = reply instanceof Reply.Continued(Continuation rest) && rest.isExclusive();
         if (!isExclusive) return CONTINUE;
         request.heldBy(this);

@@ -14,6 +14,7 @@ import io.quorate.core.shard.partition.PartitionObserver;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.shard.request.Holder;
 import io.quorate.core.shard.request.Request;
+import io.quorate.core.shard.request.Run;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.shard.request.WaitReason;
@@ -82,9 +83,9 @@ public final class LongScript implements PartitionObserver, Holder {
     // ---- The script ----
 
     /// One run of the request.
-    public static final class Attempt {
-        public final Execution execution;
-        public final long beganNanos;
+    private static final class Attempt implements Run.Ended {
+        private final Execution execution;
+        private final long beganNanos;
         private final Supplier<Reply> body;
         private final long epoch;
         private final long version;
@@ -117,7 +118,17 @@ public final class LongScript implements PartitionObserver, Holder {
             }
         }
 
-        /// The outcome of a run that has ended: returned or thrown, as the run did.
+        @Override
+        public Execution execution() {
+            return execution;
+        }
+
+        @Override
+        public long beganNanos() {
+            return beganNanos;
+        }
+
+        @Override
         public Reply outcome() {
             if (thrown instanceof RuntimeException exception) throw exception;
             if (thrown instanceof Error error) throw error;
@@ -205,8 +216,7 @@ public final class LongScript implements PartitionObserver, Holder {
     }
 
     /// The run that has ended; null if there is none, or if its state is not the newest any more.
-    @Nullable
-    public Attempt ended() {
+    public Run.@Nullable Ended ended() {
         return attempt != null && attempt.hasEnded && isOfThisState(attempt) ? attempt : null;
     }
 
