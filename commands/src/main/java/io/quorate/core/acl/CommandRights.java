@@ -63,8 +63,7 @@ final class CommandRights {
         boolean allows = word.charAt(0) == '+';
         String name = Words.lower(word.substring(1));
         Category category = categoryOf(name);
-        if (category == null)
-            check(name, allows, isOtherName.or(each -> RuleNames.numberOf(each) != RuleNames.NONE));
+        if (category == null) check(name, allows, isOtherName.or(each -> RuleNames.numberOf(each) != RuleNames.NONE));
         List<Rule> next = new ArrayList<>(rules);
         next.removeIf(rule -> rule.name().equals(name) || isBelow(rule.name(), name));
         next.add(new Rule(allows, name, category));

@@ -125,7 +125,8 @@ public final class Announcer {
     /// Announces an event of the key at an index of the arguments, if it was written and still exists.
     public void announceStored(KeyEvents.Type type, String event, int place) {
         for (KeyChanges.Change change : changes()) {
-            boolean isDestination = change.key().head().equals(execution.key(place).head());
+            boolean isDestination =
+                    change.key().head().equals(execution.key(place).head());
             if (isDestination && change.exists()) announce(type, event, change.key());
         }
     }

@@ -22,7 +22,10 @@ public record OptionWords(int first, List<String> conditions, List<String> leadi
     ///
     /// @param others the options that are no conditions
     public static OptionWords leading(int first, List<String> conditions, List<String> others) {
-        return new OptionWords(first, conditions, Stream.concat(conditions.stream(), others.stream()).toList());
+        return new OptionWords(
+                first,
+                conditions,
+                Stream.concat(conditions.stream(), others.stream()).toList());
     }
 
     /// The first condition in a request; null if there is none.

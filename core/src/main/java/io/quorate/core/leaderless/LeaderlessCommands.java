@@ -133,7 +133,8 @@ public final class LeaderlessCommands {
         if (carriesOut(command, conflict)) return Optional.empty();
         Leaderless declared = command.leaderless();
         if (declared.reason().isPresent()) {
-            return Optional.of("ERR '" + name + "' " + declared.reason().get().text() + ": use a table with replication=log");
+            return Optional.of(
+                    "ERR '" + name + "' " + declared.reason().get().text() + ": use a table with replication=log");
         }
         if (ofMerged.containsKey(declared.way())) {
             return Optional.of(

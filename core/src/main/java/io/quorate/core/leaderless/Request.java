@@ -72,7 +72,9 @@ final class Request {
 
     /// The elements that the arguments name.
     List<byte[]> elements() {
-        return command.leaderless().elements().in(arguments, command.leaderless().options());
+        return command.leaderless()
+                .elements()
+                .in(arguments, command.leaderless().options());
     }
 
     boolean hasOption(String word) {

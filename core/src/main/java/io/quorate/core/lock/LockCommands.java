@@ -84,7 +84,6 @@ public final class LockCommands {
                         .syntax("name milliseconds [WAIT milliseconds]")
                         .examples("%lock %lease", "%lock %lease WAIT %wait")
                         .needsLeader(Reason.ORDER)
-                        .needsLeader(Reason.ORDER)
                         .does(this::lock),
                 named("renew", 4)
                         .flags(WRITE, FAST)
@@ -101,6 +100,7 @@ public final class LockCommands {
                         .summary("Releases a lock. Returns 1, or 0 if the token does not hold it.")
                         .syntax("name token")
                         .examples("%lock %fence")
+                        .needsLeader(Reason.ORDER)
                         .does(this::unlock),
                 LockListing.command(env, leases));
     }

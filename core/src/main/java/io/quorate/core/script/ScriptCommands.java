@@ -110,7 +110,8 @@ public final class ScriptCommands {
                                 ? ""
                                 : "We cannot tell how the keys will be used so we assume the worst, " + uses))
                 .complexity("Depends on the " + (first.equals(HASH) ? "script" : first) + " that is executed.")
-                .syntax(first + " numkeys [key [key ...]] [arg [arg ...]]").needsLeader(Reason.SCRIPT);
+                .syntax(first + " numkeys [key [key ...]] [arg [arg ...]]")
+                .needsLeader(Reason.SCRIPT);
     }
 
     private static KeyRange keys(KeyRange.Use use, String notes) {

@@ -113,8 +113,7 @@ final class CommandExecutor {
     /// Hands a run to the next stage, or drops it and has the request wait.
     ///
     /// @param ended the run if it was made beside the shard's thread; null to make it now
-    private Verdict runAndCommit(
-            Request request, Execution execution, Run.@Nullable Ended ended, long beganNanos) {
+    private Verdict runAndCommit(Request request, Execution execution, Run.@Nullable Ended ended, long beganNanos) {
         Reply reply;
         try {
             reply = outcome(request, execution, ended);
@@ -150,7 +149,8 @@ final class CommandExecutor {
     private Verdict executeAside(Request request, CutShort cut) {
         request.requireLeader();
         if (!request.readsNewest()) return shard.scheduler().delay(request, WaitReason.TURN, 0);
-        if (longScript.take(request, cut)) return runAside(request, router.chooseRun(request)).start(request);
+        if (longScript.take(request, cut))
+            return runAside(request, router.chooseRun(request)).start(request);
         request.run().release(request); // the script that has the place may wait for these holds
         return new Verdict.Wait(WaitReason.SCRIPT);
     }

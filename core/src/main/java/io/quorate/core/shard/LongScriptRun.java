@@ -1,5 +1,7 @@
 package io.quorate.core.shard;
 
+import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
+
 import io.quorate.core.command.Continuation;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.PartObserver;
@@ -14,12 +16,11 @@ import io.quorate.core.store.RowGate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
-
 /// Runs a request whose script takes longer than a turn beside the shard's thread: see [LongScript].
 ///
 /// @param routed the run that routing has chosen, which commits and answers once the script has ended
-record LongScriptRun(Run routed, LongScript script, Executions executions, PartObserver parts, RowWaits rows) implements Run {
+record LongScriptRun(Run routed, LongScript script, Executions executions, PartObserver parts, RowWaits rows)
+        implements Run {
     /// Lets the request go on only with a run that has [ended][#ended].
     @Override
     public Verdict begin(Request request) {

@@ -50,7 +50,8 @@ record RequestDispatcher(
         var local = new LocalRun(shard, features, backpressure, responder);
         var distributed = new DistributedRun(shard, features, responder);
         var router = new RequestRouter(shard, features, resolver, backpressure, local, distributed);
-        var executor = new CommandExecutor(shard, features, router, new Committer(shard, features, responder), observer);
+        var executor =
+                new CommandExecutor(shard, features, router, new Committer(shard, features, responder), observer);
         var shared = new SharedTransactions(shard, new SharingStages(features, router, observer));
         return new RequestDispatcher(shard, features, admission, router, executor, responder, shared);
     }

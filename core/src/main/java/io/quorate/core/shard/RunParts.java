@@ -6,8 +6,7 @@ import io.quorate.core.shard.env.ShardEnv;
 import java.util.function.BiConsumer;
 
 /// Reports the scripts and commands within a run.
-record RunParts(ShardEnv env, CommandObserver observer, BiConsumer<Boolean, String> scripts)
-        implements PartObserver {
+record RunParts(ShardEnv env, CommandObserver observer, BiConsumer<Boolean, String> scripts) implements PartObserver {
     @Override
     public void scriptBegins(boolean isFunction, String name) {
         scripts.accept(isFunction, name);

@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.CommandTable;
+import io.quorate.core.command.Example;
+import io.quorate.core.command.Leaderless;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.table.Conflict;
 import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RefusalTest {
@@ -52,6 +57,27 @@ class RefusalTest {
                 assertThat(isKnown).as("%s with %s", command.name(), conflict).isTrue();
             }
         }
+    }
+
+    @Test
+    void everyCommandOnNamedElementsDeclaresTheirTypeAndPlaces() {
+        Set<Way> ways = EnumSet.range(Way.READ_NAMED, Way.REVERSE_RANK);
+        assertThat(DataCommands.all(CommandLimits.of(1)))
+                .filteredOn(command -> ways.contains(command.leaderless().way()))
+                .isNotEmpty()
+                .allSatisfy(command -> {
+                    Leaderless declared = command.leaderless();
+                    assertThat(declared.type()).as(command.name()).isNotZero();
+                    for (Example example : command.examples()) {
+                        byte[][] request = bytes(example.words().toArray(String[]::new));
+                        assertThat(declared.elements().in(request, declared.options()))
+                                .as("%s", example)
+                                .isNotEmpty()
+                                .allSatisfy(name -> assertThat(name)
+                                        .asString(StandardCharsets.UTF_8)
+                                        .isIn("%member", "%value"));
+                    }
+                });
     }
 
     private static byte[][] bytes(String... words) {

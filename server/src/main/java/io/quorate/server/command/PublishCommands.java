@@ -126,11 +126,19 @@ final class PublishCommands {
     }
 
     private static Command.Declaration beginning(Kind kind, String since, String summary, String syntax) {
-        return named(kind.beginning(), since, summary).arity(-2).flags(NOSCRIPT).syntax(syntax).traits(Trait.FOR_SUBSCRIBERS);
+        return named(kind.beginning(), since, summary)
+                .arity(-2)
+                .flags(NOSCRIPT)
+                .syntax(syntax)
+                .traits(Trait.FOR_SUBSCRIBERS);
     }
 
     private static Command.Declaration end(Kind kind, String since, String summary, String syntax) {
-        return named(kind.end(), since, summary).arity(-1).flags(NOSCRIPT).syntax(syntax).traits(Trait.FOR_SUBSCRIBERS);
+        return named(kind.end(), since, summary)
+                .arity(-1)
+                .flags(NOSCRIPT)
+                .syntax(syntax)
+                .traits(Trait.FOR_SUBSCRIBERS);
     }
 
     private static Command.Declaration publishing(String name, String since, String summary, String syntax) {

@@ -98,7 +98,13 @@ public final class Expiry {
     }
 
     private static Command.Declaration setting(String name) {
-        return named(name).arity(-3).flags(WRITE, FAST).keys(KeyRange.one(1, RW, UPDATE)).announces(Events.of(Expiry::announce)).leaderless(Way.EXPIRE).options(OptionWords.trailing(3, "NX", "XX", "GT", "LT"));
+        return named(name)
+                .arity(-3)
+                .flags(WRITE, FAST)
+                .keys(KeyRange.one(1, RW, UPDATE))
+                .announces(Events.of(Expiry::announce))
+                .leaderless(Way.EXPIRE)
+                .options(OptionWords.trailing(3, "NX", "XX", "GT", "LT"));
     }
 
     private static Command.Declaration asking(String name) {
@@ -106,7 +112,9 @@ public final class Expiry {
                 .arity(2)
                 .flags(READONLY, FAST)
                 .keys(KeyRange.one(1, RO, ACCESS))
-                .syntax("key").leaderless(Way.READ_DEADLINE).traits(Trait.LOOKS_ONLY);
+                .syntax("key")
+                .leaderless(Way.READ_DEADLINE)
+                .traits(Trait.LOOKS_ONLY);
     }
 
     private static Reply expire(Execution execution, Deadlines.Form form, String name) {

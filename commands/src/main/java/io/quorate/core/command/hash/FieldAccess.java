@@ -63,7 +63,10 @@ public final class FieldAccess {
     }
 
     private static Command.Declaration named(String name) {
-        return Hashes.named(name).since("8.0.0").complexity("O(N) where N is the number of specified fields").needsLeader(Reason.NEWEST);
+        return Hashes.named(name)
+                .since("8.0.0")
+                .complexity("O(N) where N is the number of specified fields")
+                .needsLeader(Reason.NEWEST);
     }
 
     private static Reply getAndDelete(Execution execution) {

@@ -79,7 +79,10 @@ public final class FieldExpiry {
     }
 
     private static Command.Declaration named(String name) {
-        return Hashes.named(name).since("7.4.0").complexity("O(N) where N is the number of specified fields").needsLeader(Reason.NEWEST);
+        return Hashes.named(name)
+                .since("7.4.0")
+                .complexity("O(N) where N is the number of specified fields")
+                .needsLeader(Reason.NEWEST);
     }
 
     private static Command setting(String name, String argument, String form, long unitMillis, boolean isFromNow) {

@@ -63,7 +63,11 @@ public final class Hashes {
     }
 
     static Command.Declaration named(String name) {
-        return Command.named(name).group("hash").since("2.0.0").categories(Command.Category.HASH).collection(Head.HASH);
+        return Command.named(name)
+                .group("hash")
+                .since("2.0.0")
+                .categories(Command.Category.HASH)
+                .collection(Head.HASH);
     }
 
     private static List<Command> writing() {

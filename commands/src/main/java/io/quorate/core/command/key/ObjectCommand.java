@@ -45,11 +45,18 @@ public final class ObjectCommand {
                 .since("2.2.3")
                 .complexity("Depends on subcommand")
                 .summary("Shows how a value is stored.")
-                .subcommand(asking("encoding", "2.2.3", "Returns the encoding that Redis would use for the value.").leaderless(Way.DESCRIBE).does(about((run, head) -> encoding(run, head, encodings))))
-                .subcommand(
-                        asking("freq", "4.0.0", "Refused: access frequencies are not tracked.").leaderless(Way.DESCRIBE).does(about((_, _) -> frequency())))
-                .subcommand(asking("idletime", "2.2.3", "Returns the seconds since the key was last read or written.").needsLeader(Reason.USES).does(about((run, _) -> idleTime(run))))
-                .subcommand(asking("refcount", "2.2.3", "Returns 1: values are not shared.").leaderless(Way.DESCRIBE).does(about((_, _) -> Reply.ONE)))
+                .subcommand(asking("encoding", "2.2.3", "Returns the encoding that Redis would use for the value.")
+                        .leaderless(Way.DESCRIBE)
+                        .does(about((run, head) -> encoding(run, head, encodings))))
+                .subcommand(asking("freq", "4.0.0", "Refused: access frequencies are not tracked.")
+                        .leaderless(Way.DESCRIBE)
+                        .does(about((_, _) -> frequency())))
+                .subcommand(asking("idletime", "2.2.3", "Returns the seconds since the key was last read or written.")
+                        .needsLeader(Reason.USES)
+                        .does(about((run, _) -> idleTime(run))))
+                .subcommand(asking("refcount", "2.2.3", "Returns 1: values are not shared.")
+                        .leaderless(Way.DESCRIBE)
+                        .does(about((_, _) -> Reply.ONE)))
                 .subcommand(Command.named("object|help")
                         .arity(2)
                         .flags(LOADING, STALE)
@@ -76,13 +83,14 @@ public final class ObjectCommand {
                 .since(since)
                 .summary(summary)
                 .syntax("key")
-                .examples("%key").traits(Trait.LOOKS_ONLY);
+                .examples("%key")
+                .traits(Trait.LOOKS_ONLY);
     }
 
     private static Command.Body about(Answer answer) {
         return run -> {
-                    Head head = run.readHead(run.key(2));
-                    return head == null ? Reply.NULL : answer.about(run, head);
+            Head head = run.readHead(run.key(2));
+            return head == null ? Reply.NULL : answer.about(run, head);
         };
     }
 

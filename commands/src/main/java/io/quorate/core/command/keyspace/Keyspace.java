@@ -86,7 +86,10 @@ public final class Keyspace {
     }
 
     private static Command.Declaration named(String name, String group) {
-        return Command.named(name).group(group).categories(Command.Category.KEYSPACE).traits(Trait.SPANS_PARTITIONS);
+        return Command.named(name)
+                .group(group)
+                .categories(Command.Category.KEYSPACE)
+                .traits(Trait.SPANS_PARTITIONS);
     }
 
     private static Command flush(String name, String summary, Consumer<Execution> clearing) {

@@ -49,7 +49,10 @@ public final class Lists {
     }
 
     static Command.Declaration named(String name) {
-        return Command.named(name).group("list").categories(Command.Category.LIST).needsLeader(Reason.ORDER);
+        return Command.named(name)
+                .group("list")
+                .categories(Command.Category.LIST)
+                .needsLeader(Reason.ORDER);
     }
 
     private static List<Command> pushing() {
@@ -333,7 +336,8 @@ public final class Lists {
 
     private static void announceTrim(Announcer run) {
         Execution execution = run.execution();
-        if (run.hasWritten() || execution.transaction().exists(execution.key(1))) run.announce(KeyEvents.Type.LIST, "ltrim", 1);
+        if (run.hasWritten() || execution.transaction().exists(execution.key(1)))
+            run.announce(KeyEvents.Type.LIST, "ltrim", 1);
     }
 
     /// The events of `LMOVE` and `BLMOVE`.

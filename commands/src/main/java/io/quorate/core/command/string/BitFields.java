@@ -242,7 +242,8 @@ public final class BitFields {
     }
 
     private static void announce(Announcer run) {
-        if (run.hasWritten() && hasChangedField(run.execution(), run.reply())) run.announce(KeyEvents.Type.STRING, "setbit", 1);
+        if (run.hasWritten() && hasChangedField(run.execution(), run.reply()))
+            run.announce(KeyEvents.Type.STRING, "setbit", 1);
     }
 
     /// True if `BITFIELD` has changed a field. In its reply null stands for a change that would have overflowed.

@@ -71,7 +71,8 @@ public final class Counting {
                 .group("string")
                 .categories(Command.Category.STRING)
                 .flags(WRITE, DENYOOM, FAST)
-                .keys(KeyRange.one(1, RW, ACCESS, UPDATE)).leaderless(Way.INCREMENT);
+                .keys(KeyRange.one(1, RW, ACCESS, UPDATE))
+                .leaderless(Way.INCREMENT);
     }
 
     private static Reply decrby(Execution execution) {

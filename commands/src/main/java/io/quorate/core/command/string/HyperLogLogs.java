@@ -73,7 +73,8 @@ public final class HyperLogLogs {
         return Command.named(name)
                 .group("hyperloglog")
                 .categories(Command.Category.HYPERLOGLOG)
-                .since("2.8.9").needsLeader(Reason.NEWEST);
+                .since("2.8.9")
+                .needsLeader(Reason.NEWEST);
     }
 
     private static Reply add(Execution execution, Encodings encodings) {

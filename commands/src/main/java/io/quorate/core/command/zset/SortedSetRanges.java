@@ -120,7 +120,10 @@ public final class SortedSetRanges {
     }
 
     private static Command.Declaration older(String name, String since, String replacedBy, String what) {
-        return reading(name, since, COST, "Returns " + what + ".").arity(-4).deprecated("6.2.0", replacedBy).leaderless(Way.RANGE);
+        return reading(name, since, COST, "Returns " + what + ".")
+                .arity(-4)
+                .deprecated("6.2.0", replacedBy)
+                .leaderless(Way.RANGE);
     }
 
     private static List<Command> counted() {

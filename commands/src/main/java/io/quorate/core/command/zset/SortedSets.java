@@ -55,7 +55,10 @@ public final class SortedSets {
     }
 
     static Command.Declaration named(String name) {
-        return Command.named(name).group("sorted-set").categories(Command.Category.SORTEDSET).collection(Head.SORTED_SET);
+        return Command.named(name)
+                .group("sorted-set")
+                .categories(Command.Category.SORTEDSET)
+                .collection(Head.SORTED_SET);
     }
 
     private static List<Command> writing() {

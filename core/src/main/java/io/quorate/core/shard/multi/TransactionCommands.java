@@ -69,7 +69,6 @@ public record TransactionCommands(
                         .since("1.2.0")
                         .flags(NOSCRIPT, LOADING, STALE, FAST, UNQUEUED, ALLOW_BUSY)
                         .summary("Starts a transaction.")
-                        .traits(Trait.LOOKS_ONLY)
                         .does(this::multi),
                 named("exec")
                         .arity(1)
@@ -94,6 +93,7 @@ public record TransactionCommands(
                         .summary("Monitors changes to keys to determine the execution of a transaction.")
                         .syntax("key [key ...]")
                         .examples("%key", "%key %key")
+                        .traits(Trait.LOOKS_ONLY)
                         .does(this::watch),
                 named("unwatch")
                         .arity(1)
@@ -105,7 +105,10 @@ public record TransactionCommands(
     }
 
     private static Command.Declaration named(String name) {
-        return Command.named(name).group(GROUP).categories(Command.Category.TRANSACTION).needsLeader(Reason.TRANSACTION);
+        return Command.named(name)
+                .group(GROUP)
+                .categories(Command.Category.TRANSACTION)
+                .needsLeader(Reason.TRANSACTION);
     }
 
     private Reply multi(Execution execution) {
