@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The commands that a selector allows: all or none, then changed by rules in their order.
 ///
-/// The last rule that covers a command decides. Its verdict is kept by the number of the command's name, so a check
-/// costs the same for any number of rules.
+/// The last rule that covers a command decides. Its verdict is kept by the number of the command's name, so a
+/// check costs the same for any number of rules.
 final class CommandRights {
     /// Most rules: some times the number of commands. Only rules about first arguments can be more.
     private static final int RULES_MAX = 2_000;

@@ -10,9 +10,9 @@ import java.util.Map;
 
 /// The names of commands that a rule about a user's rights may contain.
 ///
-/// Those of [DataCommands] come from their declarations. The other commands are declared by a running node, and rules
-/// are read before there is one. So their names stand here, and a test compares them with the declarations. Request
-/// prefixes have a list of their own, in `core.shard`.
+/// Those of [DataCommands] come from their declarations. The other commands are declared by a running node, and
+/// rules are read before there is one. So their names stand here, and a test compares them with the
+/// declarations. Request prefixes have a list of their own, in `core.shard`.
 ///
 /// Each name has a number, which may differ between releases and is never stored.
 final class RuleNames {
@@ -50,7 +50,8 @@ final class RuleNames {
         table: alter create describe drop explain help hotkeys list moves partitions split
         """;
 
-    /// The commands of Redis 7.4 that Quorate lacks, in the same form. Rules that were written for Redis name them.
+    /// The commands of Redis 7.4 that Quorate lacks, in the same form. Rules that were written for Redis name
+    /// them.
     private static final String NOT_BUILT = """
         bgrewriteaof debug failover lolwut migrate pfdebug pfselftest psync replconf replicaof restore-asking
         slaveof sync;

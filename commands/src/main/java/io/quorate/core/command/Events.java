@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 /// The keyspace events that a command causes, with Redis's names and in Redis's order.
 ///
 /// They follow from the command's reply and from what it has written. So few bodies announce anything
-/// ([Execution#announce]), and nothing is done while no events are wanted. The [Announcer] adds the events of keys that
-/// have expired, were missed, created or deleted.
+/// ([Execution#announce]), and nothing is done while no events are wanted. The [Announcer] adds the events of
+/// keys that have expired, were missed, created or deleted.
 ///
 /// @param newKeys when the event `new` is announced
 /// @param own announces the command's own events, after a run that has not failed

@@ -10,8 +10,8 @@ import java.util.Optional;
 /// @param elements where the arguments name elements of that collection
 /// @param options those that change what a write does
 public record Leaderless(Way way, Optional<Reason> reason, int type, ElementNames elements, OptionWords options) {
-    /// The ways in which `core.leaderless` carries commands out. Most of them run the command's own body on the values
-    /// that replicas have sent. A table refuses a command if its rule for conflicts lacks the way.
+    /// The ways in which `core.leaderless` carries commands out. Most of them run the command's own body on the
+    /// values that replicas have sent. A table refuses a command if its rule for conflicts lacks the way.
     public enum Way {
         /// The command is refused, or is not about keys.
         NONE,
@@ -41,7 +41,8 @@ public record Leaderless(Way way, Optional<Reason> reason, int type, ElementName
         READ_NAMED,
         /// Sets or removes the named elements.
         CHANGE_NAMED,
-        /// Adds the named members to a set. It need not read first: a new member merges with whatever others have.
+        /// Adds the named members to a set. It need not read first: a new member merges with whatever others
+        /// have.
         ADD_NAMED,
         /// Adds to the numbers in the named elements.
         INCREMENT_NAMED,

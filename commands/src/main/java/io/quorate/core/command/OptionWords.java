@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The place of a write's options among its arguments, and the options that are conditions. All words are upper case.
+/// The place of a write's options among its arguments, and the options that are conditions. All words are upper
+/// case.
 ///
 /// @param first index of the first option; the command's name is at 0
 /// @param conditions the options that make the write depend on what its key holds
@@ -13,7 +14,8 @@ public record OptionWords(int first, List<String> conditions, List<String> leadi
     /// For a command without such options.
     static final OptionWords NONE = trailing(Integer.MAX_VALUE);
 
-    /// Options from an index to the end. Each word counts wherever it stands there, so check the arguments before.
+    /// Options from an index to the end. Each word counts wherever it stands there, so check the arguments
+    /// before.
     public static OptionWords trailing(int first, String... conditions) {
         return new OptionWords(first, List.of(conditions), List.of());
     }

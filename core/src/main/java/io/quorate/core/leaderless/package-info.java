@@ -1,7 +1,7 @@
 /// Redis commands on tables without leaders: requests become reads and writes of cells.
 ///
-/// Begin at [LeaderlessCommands]. Each command declares the way in which it is carried out here, or the reason for its
-/// refusal ([io.quorate.core.command.Leaderless]).
+/// Begin at [LeaderlessCommands]. Each command declares the way in which it is carried out here, or the reason
+/// for its refusal ([io.quorate.core.command.Leaderless]).
 ///
 /// A node carries out a request through its [Coordinator], which is a replica of the
 /// partition. Argument parsing, replies and error texts are those of `command`. May use `bulk`, `collection`,

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 /// The stage *execute*: has a request's command run, and decides what follows if the run ends without a reply.
 ///
 /// A run has no effect before the [Committer] applies all of it or nothing. So a run that misses rows is dropped, and
-/// the request runs again later. A request with more work than fits into one turn runs in pieces ([Run#restOf]), and
-/// each piece follows the same rules. A script that takes longer than a turn is dropped as well, and runs again as a
-/// [LongScriptRun].
+/// the request runs again later. A request with more work than fits into one turn runs in pieces
+/// ([Run#restOf]), and each piece follows the same rules. A script that takes longer than a turn is dropped as
+/// well, and runs again as a [LongScriptRun].
 final class CommandExecutor {
     private static final Tag<Prebuilt> ORDERS = new Tag<>();
 

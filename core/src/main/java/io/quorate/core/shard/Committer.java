@@ -31,8 +31,8 @@ record Committer(ShardContext shard, Features features, Responder responder) {
         return CONTINUE;
     }
 
-    /// Only a leader's writes wake a request. And a session may see an expiry only once that is logged, or a replica
-    /// whose clock is behind would show the key again.
+    /// Only a leader's writes wake a request. And a session may see an expiry only once that is logged, or a
+    /// replica whose clock is behind would show the key again.
     private static boolean needsLeader(Request request, Execution execution, Reply reply) {
         return reply instanceof Reply.Blocked
                 || request.target().isCausal() && execution.transaction().hasMetExpired();

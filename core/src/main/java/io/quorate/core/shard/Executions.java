@@ -31,7 +31,8 @@ final class Executions {
     /// True for the keys whose values are stamped with their arrival.
     private final Predicate<Key> stamped;
 
-    /// @param prebuilt finds the large values that a script or an `EXEC` has ordered; null if it cannot order any
+    /// @param prebuilt finds the large values that a script or an `EXEC` has ordered; null if it cannot order
+    ///     any
     Executions(ShardContext shard, Features features, Function<Request, @Nullable Prebuilt> prebuilt) {
         this.shard = shard;
         this.features = features;

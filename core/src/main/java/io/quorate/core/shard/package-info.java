@@ -2,9 +2,9 @@
 ///
 /// Begin at [Shard], where every request, timer and completion arrives. The [RequestDispatcher] takes a request through
 /// the stages: parse ([RequestParser]), admit ([Admission]), route ([RequestRouter]), execute ([CommandExecutor]),
-/// commit ([Committer]), reply ([Responder]). Routing chooses a [LocalRun] or a [DistributedRun], and a script that
-/// takes long goes on as a [LongScriptRun]. Each feature has a package below this one, with its own state, and is
-/// listed in [Features]. A cluster's node has a [ClusterShard].
+/// commit ([Committer]), reply ([Responder]). Routing chooses a [LocalRun] or a [DistributedRun], and a script
+/// that takes long goes on as a [LongScriptRun]. Each feature has a package below this one, with its own state,
+/// and is listed in [Features]. A cluster's node has a [ClusterShard].
 ///
 /// May use `bulk`, `command`, `command.keyspace`, `commitlog`, `feature`, `identity`, `leaderless`, `node.host`, `rpc`,
 /// `rule`, `shard.*`, `store`, `table`, `time`, `txn`.

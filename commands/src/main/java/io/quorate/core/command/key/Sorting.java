@@ -200,7 +200,8 @@ public final class Sorting {
         return results;
     }
 
-    /// A sort may also have written to the hashes that it has read: it deletes fields that are past their deadlines.
+    /// A sort may also have written to the hashes that it has read: it deletes fields that are past their
+    /// deadlines.
     private static void announce(Announcer run) {
         Execution execution = run.execution();
         for (int place = 2; place + 1 < execution.count(); place++) {

@@ -246,7 +246,8 @@ public final class BitFields {
             run.announce(KeyEvents.Type.STRING, "setbit", 1);
     }
 
-    /// True if `BITFIELD` has changed a field. In its reply null stands for a change that would have overflowed.
+    /// True if `BITFIELD` has changed a field. In its reply null stands for a change that would have
+    /// overflowed.
     private static boolean hasChangedField(Execution execution, Reply reply) {
         if (!(reply instanceof Reply.Array(List<Reply> results))) return false;
         int result = 0;

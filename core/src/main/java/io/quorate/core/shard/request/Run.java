@@ -6,7 +6,8 @@ import io.quorate.core.command.Reply;
 import org.jspecify.annotations.Nullable;
 
 /// The way in which a request reads and commits: in one partition, or as a transaction over several. Routing chooses
-/// it together with the target. A script that takes longer than a turn gets a third kind, which commits as one of them.
+/// it together with the target. A script that takes longer than a turn gets a third kind, which commits as one
+/// of them.
 public interface Run {
     /// A run of the command that was made beside the shard's thread.
     interface Ended {
@@ -39,14 +40,14 @@ public interface Run {
         return false;
     }
 
-    /// True for a long script, and for a request in pieces behind its first one. Others wait for these, and only one of
-    /// each runs at a time, so they do not wait for memory.
+    /// True for a long script, and for a request in pieces behind its first one. Others wait for these, and
+    /// only one of each runs at a time, so they do not wait for memory.
     default boolean isUnderWay(Request request) {
         return keepsPartition() || restOf(request) != null;
     }
 
-    /// Notes the uses of keys by a run that has a reply. Drops the run if it has missed idle times, or must wait for a
-    /// request that runs in pieces.
+    /// Notes the uses of keys by a run that has a reply. Drops the run if it has missed idle times, or must
+    /// wait for a request that runs in pieces.
     Verdict conclude(Request request, Execution execution, Reply reply, long beganNanos);
 
     /// Commits what the command has done, and has the request answered or wait.
