@@ -4,9 +4,8 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.catalog.DataCommands;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The names of commands that a rule about a user's rights may contain.
 ///
@@ -60,11 +59,13 @@ final class RuleNames {
         module: load loadex unload
         """;
 
-    private static final Map<String, Integer> NUMBERS = numbers();
+    /// An open-addressed table in which a name's index is its number. Each request of a user with rules about
+    /// commands looks a name up, and a map takes twice as long for that.
+    private static final @Nullable String[] BY_NUMBER = table(names());
 
     private RuleNames() {}
 
-    private static Map<String, Integer> numbers() {
+    private static List<String> names() {
         List<String> names = new ArrayList<>();
         for (Command command : DataCommands.all(CommandLimits.of(1))) {
             names.add(command.name());
@@ -78,21 +79,33 @@ final class RuleNames {
                 names.add(colon < 0 ? word : container + '|' + word);
             }
         }
-        Map<String, Integer> numbers = new LinkedHashMap<>();
-        for (String name : names) numbers.putIfAbsent(name, numbers.size());
-        return numbers;
+        return names;
     }
 
-    /// The number of names; each has a number below it.
+    private static @Nullable String[] table(List<String> names) {
+        @Nullable String[] table = new String[Integer.highestOneBit(names.size()) * 4];
+        for (String name : names) table[indexOf(table, name)] = name;
+        return table;
+    }
+
+    /// The index of a name, or else the free index at which it belongs.
+    private static int indexOf(@Nullable String[] table, String name) {
+        int mask = table.length - 1;
+        int index = name.hashCode() & mask;
+        while (table[index] != null && !name.equals(table[index])) index = (index + 1) & mask;
+        return index;
+    }
+
+    /// A bound: each name has a number below it.
     static int count() {
-        return NUMBERS.size();
+        return BY_NUMBER.length;
     }
 
     /// @param name lower case; `container|sub` for a subcommand
     /// @return [#NONE] if the name is not listed
     static int numberOf(String name) {
-        Integer number = NUMBERS.get(name);
-        return number == null ? NONE : number;
+        int index = indexOf(BY_NUMBER, name);
+        return BY_NUMBER[index] == null ? NONE : index;
     }
 
     /// True for the name of a command with subcommands. Each has the subcommand `HELP`.

@@ -3,8 +3,8 @@
 /// Begin at [LeaderlessCommands]. Each command declares the way in which it is carried out here, or the reason
 /// for its refusal ([io.quorate.core.command.Leaderless]).
 ///
-/// A node carries out a request through its [Coordinator], which is a replica of the
-/// partition. Argument parsing, replies and error texts are those of `command`. May use `bulk`, `collection`,
+/// A node carries out a request through its [Coordinator], which is a replica of the partition. Argument parsing,
+/// replies and error texts are those of `command`. May use `bulk`, `collection`,
 /// `command`, `command.element`, `command.keyspace`, `command.number`, `command.table`, `command.zset`, `identity`,
 /// `lateness`, `merge`, `partition`, `quorum`, `rule`, `store`, `table`, `time`, `wire`.
 ///
