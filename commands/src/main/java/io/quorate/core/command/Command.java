@@ -1,5 +1,7 @@
 package io.quorate.core.command;
 
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -12,14 +14,16 @@ import java.util.function.Supplier;
 /// The single declaration of a command, read by parsing, routing, `COMMAND`, the manual and the tests.
 ///
 /// @param name lower case; `container|sub` for a subcommand
-/// @param number that of the name among [CommandNames]
 /// @param arity number of arguments, the name included; negative: at least that many
 /// @param flags properties of the command, such as whether it writes and where it may run
+/// @param traits more properties, which `COMMAND` does not print
 /// @param keys positions of its keys among the arguments, and how it uses them
 /// @param channels positions of its shard channels: clients with a map of the slots route by them, this node does not
 /// @param reach finds the keys that a request is about without naming them; empty if rights on keys do not apply
 /// @param categories ACL categories that do not follow from the flags: see [#aclCategories()]
 /// @param tips hints for clients and proxies, as Redis names them
+/// @param events the keyspace events that it causes
+/// @param leaderless how tables without leaders treat it
 /// @param docs documentation for users
 /// @param isScripting true for the commands that run or manage scripts and functions
 /// @param subcommands empty unless the command is a container
@@ -28,14 +32,16 @@ import java.util.function.Supplier;
 /// @param body the implementation; that of a container replies when no subcommand matches
 public record Command(
         String name,
-        int number,
         int arity,
         Set<Flag> flags,
+        Set<Trait> traits,
         List<KeyRange> keys,
         List<KeyRange> channels,
         Optional<Reach.Finder> reach,
         Set<Category> categories,
         List<String> tips,
+        Events events,
+        Leaderless leaderless,
         CommandDocs docs,
         boolean isScripting,
         List<Command> subcommands,
@@ -96,6 +102,20 @@ public record Command(
         }
     }
 
+    /// Properties that Redis has no flag for, and that one part of a node asks about.
+    public enum Trait {
+        /// Looks at its keys without using them, as in Redis: eviction and idle times do not count it.
+        LOOKS_ONLY,
+        /// Is about all keys, and a transaction over all partitions can run it.
+        SPANS_PARTITIONS,
+        /// Has no keys, and does the same at the leader of a transaction's keys as on its client's shard.
+        SAME_ANYWHERE,
+        /// Is noted in the audit log without being in `@admin`: it changes a whole database or its code.
+        AUDITED,
+        /// Allowed for a client that has subscriptions and speaks RESP2.
+        FOR_SUBSCRIBERS
+    }
+
     /// ACL categories, in the order in which `COMMAND` prints them.
     public enum Category {
         KEYSPACE,
@@ -145,6 +165,12 @@ public record Command(
         return Collections.unmodifiableSet(flags);
     }
 
+    /// The traits. The set itself is not wrapped, as that of the flags.
+    @Override
+    public Set<Trait> traits() {
+        return Collections.unmodifiableSet(traits);
+    }
+
     /// Typical requests, the most typical first. A container has none, unless it also runs without a subcommand.
     public List<Example> examples() {
         if (!docs.examples().isEmpty())
@@ -158,6 +184,11 @@ public record Command(
     /// True if the command has a flag.
     public boolean is(Flag flag) {
         return flags.contains(flag);
+    }
+
+    /// True if the command has a trait.
+    public boolean is(Trait trait) {
+        return traits.contains(trait);
     }
 
     /// Runs the command's body, and announces what it did to keys once the run is known to count.
@@ -176,7 +207,7 @@ public record Command(
 
     /// True if the command counts as a use of its keys, for eviction and idle times.
     public boolean usesKeys() {
-        return !keys.isEmpty() && CommandNames.isUse(number);
+        return !keys.isEmpty() && !is(Trait.LOOKS_ONLY);
     }
 
     /// As [#run(Execution)], for a piece of the command's work.
@@ -186,7 +217,7 @@ public record Command(
         Reply reply = piece.get();
         boolean isOver = !(reply instanceof Reply.Continued || reply instanceof Reply.Blocked);
         if (isOver && !execution.transaction().events().isOff()) {
-            CommandEvents.announce(this, execution, reply, writeCount);
+            Announcer.announceAll(events, execution, reply, writeCount);
         }
         return reply;
     }
@@ -287,11 +318,18 @@ public record Command(
         private final String name;
         private int arity;
         private final EnumSet<Flag> flags = EnumSet.noneOf(Flag.class);
+        private final EnumSet<Trait> traits = EnumSet.noneOf(Trait.class);
         private final List<KeyRange> keys = new ArrayList<>();
         private final List<KeyRange> channels = new ArrayList<>();
         private Optional<Reach.Finder> reach = Optional.empty();
         private final EnumSet<Category> categories = EnumSet.noneOf(Category.class);
         private final List<String> tips = new ArrayList<>();
+        private Events events = Events.NONE;
+        private Way way = Way.NONE;
+        private Optional<Reason> reason = Optional.empty();
+        private int type;
+        private ElementNames elements = ElementNames.NONE;
+        private OptionWords options = OptionWords.NONE;
         private String group = "generic";
         private String since = "1.0.0";
         private String complexity = "O(1)";
@@ -314,6 +352,11 @@ public record Command(
 
         public Declaration flags(Flag... values) {
             flags.addAll(List.of(values));
+            return this;
+        }
+
+        public Declaration traits(Trait... values) {
+            traits.addAll(List.of(values));
             return this;
         }
 
@@ -404,18 +447,56 @@ public record Command(
             return this;
         }
 
+        /// Declares the keyspace events, unless the body announces them all.
+        public Declaration announces(Events value) {
+            events = value;
+            return this;
+        }
+
+        /// Lets tables without leaders carry the command out.
+        public Declaration leaderless(Way value) {
+            way = value;
+            return this;
+        }
+
+        /// Has tables without leaders refuse the command.
+        public Declaration needsLeader(Reason value) {
+            reason = Optional.of(value);
+            return this;
+        }
+
+        /// @param value see [Leaderless#type]
+        public Declaration collection(int value) {
+            type = value;
+            return this;
+        }
+
+        /// @param value see [Leaderless#elements]
+        public Declaration elements(ElementNames value) {
+            elements = value;
+            return this;
+        }
+
+        /// @param value see [Leaderless#options]
+        public Declaration options(OptionWords value) {
+            options = value;
+            return this;
+        }
+
         /// Ends the declaration.
         public Command does(Body body) {
             return new Command(
                     name,
-                    CommandNames.numberOf(name),
                     arity,
                     flags.clone(),
+                    traits.clone(),
                     List.copyOf(keys),
                     List.copyOf(channels),
                     reach,
                     Collections.unmodifiableSet(categories.clone()),
                     List.copyOf(tips),
+                    events,
+                    new Leaderless(way, reason, type, elements, options),
                     new CommandDocs(group, since, complexity, summary, syntax, examples, deprecation),
                     group.equals("scripting"),
                     List.copyOf(subcommands),

@@ -8,12 +8,18 @@ import static io.quorate.core.command.KeyRange.Use.RO;
 import static io.quorate.core.command.KeyRange.Use.RW;
 import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
+import io.quorate.core.command.Announcer;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Way;
+import io.quorate.core.command.OptionWords;
 import io.quorate.core.command.Reply;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import java.util.List;
 import java.util.function.ToLongBiFunction;
 
@@ -82,6 +88,8 @@ public final class Expiry {
                         .summary("Removes the TTL of a key.")
                         .syntax("key")
                         .examples("%key")
+                        .announces(Events.ifResult(KeyEvents.Type.GENERIC, "persist"))
+                        .leaderless(Way.EXPIRE)
                         .does(Expiry::persist));
     }
 
@@ -90,7 +98,13 @@ public final class Expiry {
     }
 
     private static Command.Declaration setting(String name) {
-        return named(name).arity(-3).flags(WRITE, FAST).keys(KeyRange.one(1, RW, UPDATE));
+        return named(name)
+                .arity(-3)
+                .flags(WRITE, FAST)
+                .keys(KeyRange.one(1, RW, UPDATE))
+                .announces(Events.of(Expiry::announce))
+                .leaderless(Way.EXPIRE)
+                .options(OptionWords.trailing(3, "NX", "XX", "GT", "LT"));
     }
 
     private static Command.Declaration asking(String name) {
@@ -98,7 +112,9 @@ public final class Expiry {
                 .arity(2)
                 .flags(READONLY, FAST)
                 .keys(KeyRange.one(1, RO, ACCESS))
-                .syntax("key");
+                .syntax("key")
+                .leaderless(Way.READ_DEADLINE)
+                .traits(Trait.LOOKS_ONLY);
     }
 
     private static Reply expire(Execution execution, Deadlines.Form form, String name) {
@@ -136,5 +152,9 @@ public final class Expiry {
     /// Seconds, rounded half up as in Redis.
     private static long seconds(long millis) {
         return millis / 1000 + (millis % 1000 >= 500 ? 1 : 0);
+    }
+
+    private static void announce(Announcer run) {
+        if (run.hasResult() && !run.hasRemoved()) run.announce(KeyEvents.Type.GENERIC, "expire", 1);
     }
 }

@@ -14,8 +14,10 @@ import io.quorate.core.collection.Ranking;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -25,6 +27,7 @@ import io.quorate.core.command.zset.ScoreUpdate;
 import io.quorate.core.command.zset.SortedSets;
 import io.quorate.core.geo.GeoCell;
 import io.quorate.core.geo.GeoPoint;
+import io.quorate.core.store.KeyEvents;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +60,7 @@ public final class Geo {
     }
 
     private static Command.Declaration named(String name) {
-        return Command.named(name).group("geo").categories(Command.Category.GEO);
+        return Command.named(name).group("geo").categories(Command.Category.GEO).needsLeader(Reason.NEWEST);
     }
 
     private static List<Command> members() {
@@ -71,6 +74,7 @@ public final class Geo {
                         .summary("Adds members with their positions, or moves them; returns how many are new.")
                         .syntax("key [NX | XX] [CH] longitude latitude member [longitude latitude member ...]")
                         .examples("%geo %longitude %latitude %member", "%geo NX CH %longitude %latitude %value")
+                        .announces(Events.ifWritten(KeyEvents.Type.SORTED_SET, "zadd"))
                         .does(Geo::add),
                 named("geodist")
                         .arity(-4)
@@ -130,6 +134,7 @@ public final class Geo {
                                 + " number.")
                         .syntax("destination source" + where + " [ASC | DESC] [COUNT count [ANY]] [STOREDIST]")
                         .examples("%geo %geo FROMLONLAT %longitude %latitude BYRADIUS 50 KM")
+                        .announces(Events.ifStored(KeyEvents.Type.SORTED_SET, "geosearchstore", 1))
                         .does(new GeoSearch.Body(limits, From.OPTIONS, 2, true)));
     }
 
@@ -159,6 +164,7 @@ public final class Geo {
                 .keys(KeyRange.one(1, RO, ACCESS))
                 .keys(KeyRange.found(new KeyRange.Search.Keyword("STORE", from.end(), 0), "", OW, UPDATE))
                 .keys(KeyRange.found(new KeyRange.Search.Keyword("STOREDIST", from.end(), 0), "", OW, UPDATE))
+                .announces(Events.of(run -> run.announceStored(KeyEvents.Type.SORTED_SET, "georadiusstore")))
                 .since("3.2.0");
     }
 

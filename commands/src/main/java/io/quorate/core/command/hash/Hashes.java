@@ -13,9 +13,13 @@ import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
 import io.quorate.core.collection.Members;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.ElementNames;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -24,6 +28,7 @@ import io.quorate.core.command.element.PickedMembers;
 import io.quorate.core.command.number.ExtendedFloat;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -45,7 +50,11 @@ public final class Hashes {
     }
 
     static Command.Declaration named(String name) {
-        return Command.named(name).group("hash").since("2.0.0").categories(Command.Category.HASH);
+        return Command.named(name)
+                .group("hash")
+                .since("2.0.0")
+                .categories(Command.Category.HASH)
+                .collection(Head.HASH);
     }
 
     private static List<Command> writing() {
@@ -58,6 +67,9 @@ public final class Hashes {
                         .summary("Sets fields of a hash and returns how many of them are new.")
                         .syntax("key field value [field value ...]")
                         .examples("%hash %member %number", "%hash %member %number %value %number")
+                        .announces(Events.ifWritten(KeyEvents.Type.HASH, "hset"))
+                        .leaderless(Way.CHANGE_NAMED)
+                        .elements(ElementNames.from(2, 2))
                         .does(run -> Reply.integer(set(run, "hset"))),
                 named("hmset")
                         .arity(-4)
@@ -68,6 +80,9 @@ public final class Hashes {
                         .summary("Sets fields of a hash.")
                         .syntax("key field value [field value ...]")
                         .examples("%hash %member %number %value %number")
+                        .announces(Events.ifResult(KeyEvents.Type.HASH, "hset"))
+                        .leaderless(Way.CHANGE_NAMED)
+                        .elements(ElementNames.from(2, 2))
                         .does(run -> {
                             set(run, "hmset");
                             return Reply.OK;
@@ -79,6 +94,8 @@ public final class Hashes {
                         .summary("Sets a field of a hash if it does not exist.")
                         .syntax("key field value")
                         .examples("%hash %member %number")
+                        .announces(Events.ifResult(KeyEvents.Type.HASH, "hset"))
+                        .needsLeader(Reason.NEWEST)
                         .does(Hashes::setIfAbsent),
                 named("hincrby")
                         .arity(4)
@@ -87,6 +104,9 @@ public final class Hashes {
                         .summary("Increments a number in a field; a field that does not exist counts as 0.")
                         .syntax("key field increment")
                         .examples("%hash %member %count")
+                        .announces(Events.ifWritten(KeyEvents.Type.HASH, "hincrby"))
+                        .leaderless(Way.INCREMENT_NAMED)
+                        .elements(ElementNames.one(2))
                         .does(Hashes::add),
                 named("hincrbyfloat")
                         .arity(4)
@@ -97,6 +117,9 @@ public final class Hashes {
                                 + " 0.")
                         .syntax("key field increment")
                         .examples("%hash %member %count")
+                        .announces(Events.ifWritten(KeyEvents.Type.HASH, "hincrbyfloat"))
+                        .leaderless(Way.INCREMENT_NAMED)
+                        .elements(ElementNames.one(2))
                         .does(Hashes::addFloat),
                 named("hdel")
                         .arity(-3)
@@ -106,6 +129,9 @@ public final class Hashes {
                         .summary("Deletes fields of a hash and returns how many existed.")
                         .syntax("key field [field ...]")
                         .examples("%hash %member", "%hash %member %member")
+                        .announces(Events.ifResult(KeyEvents.Type.HASH, "hdel"))
+                        .leaderless(Way.CHANGE_NAMED)
+                        .elements(ElementNames.from(2, 1))
                         .does(Hashes::delete));
     }
 
@@ -118,6 +144,8 @@ public final class Hashes {
                         .summary("Returns the value of a field.")
                         .syntax("key field")
                         .examples("%hash %member")
+                        .leaderless(Way.READ_NAMED)
+                        .elements(ElementNames.one(2))
                         .does(run -> valueOf(read(run).get(run.argument(2)))),
                 named("hmget")
                         .arity(-3)
@@ -127,6 +155,8 @@ public final class Hashes {
                         .summary("Returns the values of several fields.")
                         .syntax("key field [field ...]")
                         .examples("%hash %member %member")
+                        .leaderless(Way.READ_NAMED)
+                        .elements(ElementNames.from(2, 1))
                         .does(Hashes::getSeveral),
                 named("hstrlen")
                         .arity(3)
@@ -136,6 +166,8 @@ public final class Hashes {
                         .summary("Returns the length of a field's value, in bytes.")
                         .syntax("key field")
                         .examples("%hash %member")
+                        .leaderless(Way.READ_NAMED)
+                        .elements(ElementNames.one(2))
                         .does(run -> {
                             byte[] value = read(run).get(run.argument(2));
                             return Reply.integer(value == null ? 0 : value.length);
@@ -147,6 +179,8 @@ public final class Hashes {
                         .summary("Returns whether a hash has a field: 1 or 0.")
                         .syntax("key field")
                         .examples("%hash %member")
+                        .leaderless(Way.READ_NAMED)
+                        .elements(ElementNames.one(2))
                         .does(run -> Reply.integer(read(run).has(run.argument(2)) ? 1 : 0)),
                 named("hlen")
                         .arity(2)
@@ -155,6 +189,7 @@ public final class Hashes {
                         .summary("Returns the number of fields of a hash.")
                         .syntax("key")
                         .examples("%hash")
+                        .leaderless(Way.COUNT)
                         .does(run -> Reply.integer(read(run).count())));
     }
 
@@ -162,12 +197,15 @@ public final class Hashes {
         return List.of(
                 all("hkeys", "Returns the fields of a hash.")
                         .examples("%hash")
+                        .leaderless(Way.LIST_FIELDS)
                         .does(run -> listed(run, (member, names) -> names.add(member.name()))),
                 all("hvals", "Returns the values of a hash.")
                         .examples("%hash")
+                        .leaderless(Way.LIST_VALUES)
                         .does(run -> listed(run, (member, values) -> values.add(member.value()))),
                 all("hgetall", "Returns the fields of a hash with their values.")
                         .examples("%hash")
+                        .leaderless(Way.LIST_PAIRS)
                         .does(run -> new Reply.Pairs(flat(read(run).all()))),
                 named("hrandfield")
                         .arity(-2)
@@ -180,6 +218,7 @@ public final class Hashes {
                                 + " negative.")
                         .syntax("key [count [WITHVALUES]]")
                         .examples("%hash", "%hash %count WITHVALUES", "%hash -%count")
+                        .leaderless(Way.PICK)
                         .does(Hashes::random),
                 named("hscan")
                         .arity(-3)
@@ -192,6 +231,7 @@ public final class Hashes {
                                 + " ends.")
                         .syntax("key cursor [MATCH pattern] [COUNT count] [NOVALUES]")
                         .examples("%hash 0 COUNT 100")
+                        .leaderless(Way.SCAN)
                         .does(Hashes::scan));
     }
 

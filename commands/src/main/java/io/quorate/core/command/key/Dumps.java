@@ -11,8 +11,11 @@ import static io.quorate.core.command.KeyRange.Use.UPDATE;
 import io.quorate.core.collection.Making;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.ValueType;
@@ -23,6 +26,7 @@ import io.quorate.core.rdb.Dump;
 import io.quorate.core.rdb.DumpWriter;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.MalformedException;
@@ -40,6 +44,7 @@ public final class Dumps {
                         .keys(KeyRange.one(1, RO, ACCESS))
                         .tips("nondeterministic_output")
                         .complexity("O(N) where N is the length of the value")
+                        .leaderless(Way.DESCRIBE)
                         .summary("Serializes the value of a key for `RESTORE`, here or in Redis 7.")
                         .syntax("key")
                         .examples("%key")
@@ -50,6 +55,8 @@ public final class Dumps {
                         .categories(Command.Category.DANGEROUS)
                         .keys(KeyRange.one(1, OW, UPDATE))
                         .complexity("O(N) where N is the length of the value; O(N*log(N)) for sorted sets")
+                        .announces(Events.ifResult(KeyEvents.Type.GENERIC, "restore"))
+                        .needsLeader(Reason.NEWEST)
                         .summary("Sets a key to a value that `DUMP` has serialized, here or in Redis or Valkey, with a"
                                 + " time to live in milliseconds, or 0 for none. `IDLETIME` sets the"
                                 + " idle time of the key, and `FREQ` its number of uses for eviction by LFU.")

@@ -5,10 +5,13 @@ import static io.quorate.core.command.Command.Flag.READONLY;
 import static io.quorate.core.command.Command.Flag.STALE;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.Encodings;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.ValueType;
 import io.quorate.core.command.ValueTypes;
@@ -40,19 +43,18 @@ public final class ObjectCommand {
                 .since("2.2.3")
                 .complexity("Depends on subcommand")
                 .summary("Shows how a value is stored.")
-                .subcommand(asking(
-                        "encoding",
-                        "2.2.3",
-                        "Returns the encoding that Redis would use for the value.",
-                        (run, head) -> encoding(run, head, encodings, types)))
-                .subcommand(
-                        asking("freq", "4.0.0", "Refused: access frequencies are not tracked.", (_, _) -> frequency()))
-                .subcommand(asking(
-                        "idletime",
-                        "2.2.3",
-                        "Returns the seconds since the key was last read or written.",
-                        (run, _) -> idleTime(run)))
-                .subcommand(asking("refcount", "2.2.3", "Returns 1: values are not shared.", (_, _) -> Reply.ONE))
+                .subcommand(asking("encoding", "2.2.3", "Returns the encoding that Redis would use for the value.")
+                        .leaderless(Way.DESCRIBE)
+                        .does(about((run, head) -> encoding(run, head, encodings, types))))
+                .subcommand(asking("freq", "4.0.0", "Refused: access frequencies are not tracked.")
+                        .leaderless(Way.DESCRIBE)
+                        .does(about((_, _) -> frequency())))
+                .subcommand(asking("idletime", "2.2.3", "Returns the seconds since the key was last read or written.")
+                        .needsLeader(Reason.USES)
+                        .does(about((run, _) -> idleTime(run))))
+                .subcommand(asking("refcount", "2.2.3", "Returns 1: values are not shared.")
+                        .leaderless(Way.DESCRIBE)
+                        .does(about((_, _) -> Reply.ONE)))
                 .subcommand(Command.named("object|help")
                         .arity(2)
                         .flags(LOADING, STALE)
@@ -68,7 +70,7 @@ public final class ObjectCommand {
         Reply about(Execution execution, Head head);
     }
 
-    private static Command asking(String name, String since, String summary, Answer answer) {
+    private static Command.Declaration asking(String name, String since, String summary) {
         return Command.named("object|" + name)
                 .arity(3)
                 .flags(READONLY)
@@ -80,10 +82,14 @@ public final class ObjectCommand {
                 .summary(summary)
                 .syntax("key")
                 .examples("%key")
-                .does(run -> {
-                    Head head = run.readHead(run.key(2));
-                    return head == null ? Reply.NULL : answer.about(run, head);
-                });
+                .traits(Trait.LOOKS_ONLY);
+    }
+
+    private static Command.Body about(Answer answer) {
+        return run -> {
+            Head head = run.readHead(run.key(2));
+            return head == null ? Reply.NULL : answer.about(run, head);
+        };
     }
 
     private static Reply encoding(Execution execution, Head head, Encodings encodings, ValueTypes types) {

@@ -4,11 +4,15 @@ import static io.quorate.core.command.Command.Flag.FAST;
 import static io.quorate.core.command.Command.Flag.WRITE;
 
 import io.quorate.core.collection.Making;
+import io.quorate.core.command.Announcer;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Databases;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Glob;
+import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -60,6 +64,9 @@ public final class DatabaseSwap implements Command.Body {
                 .syntax("index1 index2")
                 .examples("%database %database")
                 .reach(_ -> Reach.WRITES_ALL)
+                .announces(Events.of(Announcer::forgetRemoved).with(Events.NewKeys.OWN))
+                .needsLeader(Reason.SEVERAL)
+                .traits(Trait.SPANS_PARTITIONS, Trait.AUDITED)
                 .does(new DatabaseSwap(limits, types));
     }
 

@@ -5,10 +5,12 @@ import static io.quorate.core.command.Command.Flag.READONLY;
 import static io.quorate.core.command.Command.Flag.WRITE;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Glob;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -21,14 +23,11 @@ import java.util.function.Consumer;
 
 /// Commands on all keys: count, list, pick at random, delete.
 public final class Keyspace {
-    private static final List<String> SPANNING =
-            List.of("dbsize", "keys", "scan", "randomkey", "flushdb", "flushall", "swapdb");
-
     private Keyspace() {}
 
     /// True for the commands about all keys that a transaction over all partitions can run.
     public static boolean maySpan(Command command) {
-        return command.isAboutAllKeys() && SPANNING.contains(command.name());
+        return command.is(Trait.SPANS_PARTITIONS);
     }
 
     public static List<Command> commands(CommandLimits limits, ValueTypes types) {
@@ -39,6 +38,7 @@ public final class Keyspace {
                         .tips("request_policy:all_shards", "response_policy:agg_sum")
                         .apart(EachPartition::counted)
                         .summary("Returns the number of keys, including expired ones that are not yet reclaimed.")
+                        .leaderless(Way.COUNT_KEYS)
                         .does(run -> Reply.integer(run.transaction().keyCount(run.database()))),
                 named("keys", "generic")
                         .arity(2)
@@ -51,6 +51,7 @@ public final class Keyspace {
                         .syntax("pattern")
                         .examples("%pattern")
                         .reach(arguments -> Reach.reading(arguments[1]))
+                        .leaderless(Way.LIST_KEYS)
                         .does(run -> keys(run, limits)),
                 named("scan", "generic")
                         .arity(-2)
@@ -63,6 +64,7 @@ public final class Keyspace {
                         .syntax("cursor [MATCH pattern] [COUNT count] [TYPE type]")
                         .examples("0 MATCH %pattern COUNT 1000", "0 MATCH %pattern COUNT 1000 TYPE string")
                         .reach(ScanRequest::reachOf)
+                        .leaderless(Way.SCAN_KEYS)
                         .does(run -> KeyCursor.scan(run, types)),
                 named("randomkey", "generic")
                         .arity(1)
@@ -72,6 +74,7 @@ public final class Keyspace {
                         .complexity("O(log N) where N is the number of keys")
                         .summary("Returns a random key.")
                         .reach(_ -> Reach.READS_ALL)
+                        .leaderless(Way.PICK_KEY)
                         .does(run -> RandomKey.pick(run, limits)),
                 flush(
                         "flushdb",
@@ -84,7 +87,10 @@ public final class Keyspace {
     }
 
     private static Command.Declaration named(String name, String group) {
-        return Command.named(name).group(group).categories(Command.Category.KEYSPACE);
+        return Command.named(name)
+                .group(group)
+                .categories(Command.Category.KEYSPACE)
+                .traits(Trait.SPANS_PARTITIONS);
     }
 
     private static Command flush(String name, String summary, Consumer<Execution> clearing) {
@@ -99,6 +105,8 @@ public final class Keyspace {
                 .syntax("[ASYNC | SYNC]")
                 .examples("", "ASYNC")
                 .reach(_ -> Reach.WRITES_ALL)
+                .leaderless(Way.FLUSH)
+                .traits(Trait.AUDITED)
                 .does(run -> clear(run, clearing));
     }
 

@@ -14,14 +14,18 @@ import io.quorate.core.collection.IntegerOrder;
 import io.quorate.core.collection.Walk;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.Building;
 import io.quorate.core.command.element.Combining;
 import io.quorate.core.command.element.CountedKeys;
 import io.quorate.core.command.set.MemberSelection.Operation;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -63,6 +67,7 @@ public final class SetAlgebra {
                         .summary("Counts the members that are in all sets, up to a limit.")
                         .syntax("numkeys key [key ...] [LIMIT limit]")
                         .examples("2 %set %set", "2 %set %set LIMIT %count")
+                        .leaderless(Way.COMBINE)
                         .does(run -> countCommon(run, limits)),
                 storing(
                         limits,
@@ -96,6 +101,7 @@ public final class SetAlgebra {
                 .summary(summary)
                 .syntax("key [key ...]")
                 .examples("%set %set")
+                .leaderless(Way.COMBINE)
                 .does(run -> list(run, limits, operation));
     }
 
@@ -131,6 +137,8 @@ public final class SetAlgebra {
                 .summary(summary)
                 .syntax("destination key [key ...]")
                 .examples("%set %set %set")
+                .announces(Events.ifStored(KeyEvents.Type.SET, name, 1))
+                .needsLeader(Reason.SEVERAL)
                 .does(new Storing(limits, operation));
     }
 

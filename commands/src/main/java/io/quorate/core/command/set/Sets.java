@@ -13,10 +13,15 @@ import static io.quorate.core.command.KeyRange.Use.RW;
 import io.quorate.core.collection.Members;
 import io.quorate.core.collection.Shape;
 import io.quorate.core.collection.Traits;
+import io.quorate.core.command.Announcer;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.ElementNames;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -24,6 +29,8 @@ import io.quorate.core.command.element.ElementCursor;
 import io.quorate.core.command.element.PickedMembers;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyChanges;
+import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -53,7 +60,7 @@ public final class Sets {
     }
 
     static Command.Declaration named(String name) {
-        return Command.named(name).group("set").categories(Command.Category.SET);
+        return Command.named(name).group("set").categories(Command.Category.SET).collection(Head.SET);
     }
 
     private static List<Command> writing() {
@@ -66,6 +73,9 @@ public final class Sets {
                         .summary("Adds members to a set and returns how many of them are new.")
                         .syntax("key member [member ...]")
                         .examples("%set %value", "%set %member %member")
+                        .announces(Events.ifResult(KeyEvents.Type.SET, "sadd"))
+                        .leaderless(Way.ADD_NAMED)
+                        .elements(ElementNames.from(2, 1))
                         .does(Sets::add),
                 named("srem")
                         .arity(-3)
@@ -75,6 +85,9 @@ public final class Sets {
                         .summary("Removes members from a set and returns how many existed.")
                         .syntax("key member [member ...]")
                         .examples("%set %member")
+                        .announces(Events.ifResult(KeyEvents.Type.SET, "srem"))
+                        .leaderless(Way.CHANGE_NAMED)
+                        .elements(ElementNames.from(2, 1))
                         .does(Sets::remove),
                 named("smove")
                         .arity(4)
@@ -84,6 +97,8 @@ public final class Sets {
                         .summary("Moves a member from one set to another.")
                         .syntax("source destination member")
                         .examples("%set %set %member")
+                        .announces(Events.of(Sets::announceMove).with(Events.NewKeys.OWN))
+                        .needsLeader(Reason.SEVERAL)
                         .does(Sets::move),
                 named("spop")
                         .arity(-2)
@@ -94,6 +109,8 @@ public final class Sets {
                         .summary("Removes random members from a set and returns them.")
                         .syntax("key [count]")
                         .examples("%set", "%set %count")
+                        .announces(Events.ifResult(KeyEvents.Type.SET, "spop"))
+                        .needsLeader(Reason.NEWEST)
                         .does(Sets::pop));
     }
 
@@ -106,6 +123,8 @@ public final class Sets {
                         .summary("Returns whether a set has a member: 1 or 0.")
                         .syntax("key member")
                         .examples("%set %member")
+                        .leaderless(Way.READ_NAMED)
+                        .elements(ElementNames.one(2))
                         .does(run -> Reply.integer(read(run, 1).has(run.argument(2)) ? 1 : 0)),
                 named("smismember")
                         .arity(-3)
@@ -116,6 +135,8 @@ public final class Sets {
                         .summary("Returns for each of several members whether a set has it: 1 or 0.")
                         .syntax("key member [member ...]")
                         .examples("%set %member %member")
+                        .leaderless(Way.READ_NAMED)
+                        .elements(ElementNames.from(2, 1))
                         .does(Sets::hasSeveral),
                 named("scard")
                         .arity(2)
@@ -124,6 +145,7 @@ public final class Sets {
                         .summary("Returns the number of members of a set.")
                         .syntax("key")
                         .examples("%set")
+                        .leaderless(Way.COUNT)
                         .does(run -> Reply.integer(read(run, 1).count())),
                 named("smembers")
                         .arity(2)
@@ -134,6 +156,7 @@ public final class Sets {
                         .summary("Returns the members of a set.")
                         .syntax("key")
                         .examples("%set")
+                        .leaderless(Way.LIST_MEMBERS)
                         .does(run -> reply(read(run, 1).all())),
                 named("srandmember")
                         .arity(-2)
@@ -145,6 +168,7 @@ public final class Sets {
                                 + " negative.")
                         .syntax("key [count]")
                         .examples("%set", "%set %count", "%set -%count")
+                        .leaderless(Way.PICK)
                         .does(Sets::random),
                 named("sscan")
                         .arity(-3)
@@ -156,6 +180,7 @@ public final class Sets {
                         .summary("Returns some members of a set, and a cursor to continue with; 0 begins and ends.")
                         .syntax("key cursor [MATCH pattern] [COUNT count]")
                         .examples("%set 0 COUNT 100")
+                        .leaderless(Way.SCAN)
                         .does(Sets::scan));
     }
 
@@ -291,5 +316,17 @@ public final class Sets {
 
     private static Reply reply(List<Members.Member> members) {
         return new Reply.Members(names(members).stream().map(Reply::bulk).toList());
+    }
+
+    private static void announceMove(Announcer run) {
+        if (!run.hasResult() || !run.hasWritten()) return;
+        run.announce(KeyEvents.Type.SET, "srem", 1);
+        run.announceRemoved();
+        Key to = run.execution().key(2);
+        for (KeyChanges.Change change : run.changes()) {
+            if (!change.key().head().equals(to.head())) continue;
+            if (!change.existed()) run.announce(KeyEvents.Type.NEW, "new", to);
+            run.announce(KeyEvents.Type.SET, "sadd", to);
+        }
     }
 }

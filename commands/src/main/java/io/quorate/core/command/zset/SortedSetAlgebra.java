@@ -15,8 +15,11 @@ import io.quorate.core.collection.Scored;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.Building;
@@ -27,6 +30,7 @@ import io.quorate.core.command.zset.ScoredSelection.Aggregate;
 import io.quorate.core.command.zset.ScoredSelection.Kind;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -68,6 +72,7 @@ public final class SortedSetAlgebra {
                         .summary("Counts the members that are in all sorted sets, up to a limit.")
                         .syntax("numkeys key [key ...] [LIMIT limit]")
                         .examples("2 %zset %zset")
+                        .leaderless(Way.COMBINE)
                         .does(run -> countCommon(run, limits)));
     }
 
@@ -93,6 +98,7 @@ public final class SortedSetAlgebra {
                 .summary("Returns the " + what(kind) + ".")
                 .syntax("numkeys key [key ...]" + options(kind) + " [WITHSCORES]")
                 .examples("2 %zset %zset WITHSCORES")
+                .leaderless(Way.COMBINE)
                 .does(run -> list(run, limits, name, kind));
     }
 
@@ -122,6 +128,8 @@ public final class SortedSetAlgebra {
                 .summary("Stores the " + what(kind) + " as a new sorted set, and returns their number.")
                 .syntax("destination numkeys key [key ...]" + options(kind))
                 .examples("%zset 2 %zset %zset")
+                .announces(Events.ifStored(KeyEvents.Type.SORTED_SET, name, 1))
+                .needsLeader(Reason.SEVERAL)
                 .does(new Storing(limits, name, kind));
     }
 

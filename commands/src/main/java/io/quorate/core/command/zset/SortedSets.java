@@ -14,11 +14,17 @@ import static io.quorate.core.command.KeyRange.Use.UPDATE;
 import io.quorate.core.collection.Bound;
 import io.quorate.core.collection.Ranking;
 import io.quorate.core.collection.Scored;
+import io.quorate.core.command.Announcer;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.ElementNames;
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Numbers;
+import io.quorate.core.command.OptionWords;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.CountedKeys;
@@ -28,6 +34,7 @@ import io.quorate.core.command.number.RealText;
 import io.quorate.core.command.number.Scores;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -48,7 +55,10 @@ public final class SortedSets {
     }
 
     static Command.Declaration named(String name) {
-        return Command.named(name).group("sorted-set").categories(Command.Category.SORTEDSET);
+        return Command.named(name)
+                .group("sorted-set")
+                .categories(Command.Category.SORTEDSET)
+                .collection(Head.SORTED_SET);
     }
 
     private static List<Command> writing() {
@@ -64,6 +74,10 @@ public final class SortedSets {
                         .examples(
                                 "%zset %number %value",
                                 "%zset %number %member", "%zset GT CH %number %member", "%lex 0 %value")
+                        .announces(Events.of(SortedSets::announceAdd))
+                        .leaderless(Way.CHANGE_NAMED)
+                        .elements(ElementNames.from(3, 2))
+                        .options(OptionWords.leading(2, List.of("NX", "XX", "GT", "LT"), List.of("CH", "INCR")))
                         .does(run -> new ScoreUpdate(run).carryOut()),
                 named("zincrby")
                         .arity(4)
@@ -74,6 +88,9 @@ public final class SortedSets {
                         .summary("Increments the score of a member; a member that does not exist counts as 0.")
                         .syntax("key increment member")
                         .examples("%zset %count %member")
+                        .announces(Events.ifWritten(KeyEvents.Type.SORTED_SET, "zincr"))
+                        .leaderless(Way.INCREMENT_NAMED)
+                        .elements(ElementNames.one(3))
                         .does(SortedSets::increment),
                 named("zrem")
                         .arity(-3)
@@ -84,6 +101,9 @@ public final class SortedSets {
                         .summary("Removes members from a sorted set and returns how many existed.")
                         .syntax("key member [member ...]")
                         .examples("%zset %member")
+                        .announces(Events.ifResult(KeyEvents.Type.SORTED_SET, "zrem"))
+                        .leaderless(Way.CHANGE_NAMED)
+                        .elements(ElementNames.from(2, 1))
                         .does(SortedSets::remove),
                 named("zmpop")
                         .arity(-4)
@@ -96,12 +116,18 @@ public final class SortedSets {
                                 + " them with its key.")
                         .syntax("numkeys key [key ...] <MIN | MAX> [COUNT count]")
                         .examples("2 %zset %zset MIN COUNT %count")
+                        .announces(Events.of(SortedSets::announcePopFirst))
+                        .needsLeader(Reason.SEVERAL)
                         .does(run -> popFirst(run, 1)),
                 pop("zpopmin", "Removes the members with the lowest scores from a sorted set and returns them.")
                         .examples("%zset", "%zset %count")
+                        .announces(Events.ifResult(KeyEvents.Type.SORTED_SET, "zpopmin"))
+                        .needsLeader(Reason.NEWEST)
                         .does(run -> pop(run, true)),
                 pop("zpopmax", "Removes the members with the highest scores from a sorted set and returns them.")
                         .examples("%zset", "%zset %count")
+                        .announces(Events.ifResult(KeyEvents.Type.SORTED_SET, "zpopmax"))
+                        .needsLeader(Reason.NEWEST)
                         .does(run -> pop(run, false)));
     }
 
@@ -126,6 +152,7 @@ public final class SortedSets {
                         .summary("Returns the number of members of a sorted set.")
                         .syntax("key")
                         .examples("%zset")
+                        .leaderless(Way.COUNT)
                         .does(run -> Reply.integer(read(run, 1).count())),
                 named("zscore")
                         .arity(3)
@@ -135,6 +162,8 @@ public final class SortedSets {
                         .summary("Returns the score of a member.")
                         .syntax("key member")
                         .examples("%zset %member")
+                        .leaderless(Way.READ_NAMED)
+                        .elements(ElementNames.one(2))
                         .does(run -> score(read(run, 1), run.argument(2))),
                 named("zmscore")
                         .arity(-3)
@@ -145,12 +174,18 @@ public final class SortedSets {
                         .summary("Returns the scores of several members.")
                         .syntax("key member [member ...]")
                         .examples("%zset %member %member")
+                        .leaderless(Way.READ_NAMED)
+                        .elements(ElementNames.from(2, 1))
                         .does(SortedSets::scores),
                 rank("zrank", "Returns the rank of a member, counted from 0 at the lowest score.")
                         .examples("%zset %member")
+                        .leaderless(Way.RANK)
+                        .elements(ElementNames.one(2))
                         .does(run -> rank(run, false)),
                 rank("zrevrank", "Returns the rank of a member, counted from 0 at the highest score.")
                         .examples("%zset %member", "%zset %member WITHSCORE")
+                        .leaderless(Way.REVERSE_RANK)
+                        .elements(ElementNames.one(2))
                         .does(run -> rank(run, true)),
                 named("zrandmember")
                         .arity(-2)
@@ -162,6 +197,7 @@ public final class SortedSets {
                         .summary("Returns random members: distinct ones, or with repetition if the count is negative.")
                         .syntax("key [count [WITHSCORES]]")
                         .examples("%zset", "%zset %count WITHSCORES", "%zset -%count")
+                        .leaderless(Way.PICK)
                         .does(SortedSets::random),
                 named("zscan")
                         .arity(-3)
@@ -174,6 +210,7 @@ public final class SortedSets {
                                 + " ends.")
                         .syntax("key cursor [MATCH pattern] [COUNT count]")
                         .examples("%zset 0 COUNT 100")
+                        .leaderless(Way.SCAN)
                         .does(SortedSets::scan));
     }
 
@@ -352,5 +389,16 @@ public final class SortedSets {
             if (withScores) flat.add(new Reply.Real(scored.score()));
         }
         return flat;
+    }
+
+    // ---- Keyspace events ----
+
+    private static void announceAdd(Announcer run) {
+        if (run.hasWritten()) run.announce(KeyEvents.Type.SORTED_SET, run.hasOption("INCR", 2) ? "zincr" : "zadd", 1);
+    }
+
+    /// The event of `ZMPOP` and `BZMPOP`.
+    static void announcePopFirst(Announcer run) {
+        run.announcePopped(KeyEvents.Type.SORTED_SET, run.hasOption("MIN", 2) ? "zpopmin" : "zpopmax");
     }
 }

@@ -9,10 +9,12 @@ import static io.quorate.core.command.Command.Flag.STALE;
 import static io.quorate.core.command.Command.Flag.UNQUEUED;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.Databases;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Gathering;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Rule;
@@ -91,6 +93,7 @@ public record TransactionCommands(
                         .summary("Monitors changes to keys to determine the execution of a transaction.")
                         .syntax("key [key ...]")
                         .examples("%key", "%key %key")
+                        .traits(Trait.LOOKS_ONLY)
                         .does(this::watch),
                 named("unwatch")
                         .arity(1)
@@ -102,7 +105,10 @@ public record TransactionCommands(
     }
 
     private static Command.Declaration named(String name) {
-        return Command.named(name).group(GROUP).categories(Command.Category.TRANSACTION);
+        return Command.named(name)
+                .group(GROUP)
+                .categories(Command.Category.TRANSACTION)
+                .needsLeader(Reason.TRANSACTION);
     }
 
     private Reply multi(Execution execution) {
