@@ -2,15 +2,14 @@ package io.quorate.cli;
 
 import io.quorate.cli.chaos.ChaosRun;
 import io.quorate.cli.chaos.RealSizeRun;
+import io.quorate.server.process.WorkFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -87,19 +86,11 @@ final class ChaosCommand implements Callable<Integer> {
                 : new ChaosRun(Duration.ofMinutes(minutes), drawn, folder, out).run();
         out.println();
         if (wrong.isEmpty()) {
-            remove(folder);
+            WorkFolder.delete(folder);
             out.println("clean: nothing lost, nothing doubled, no stale read, and nothing grew");
             return 0;
         }
         out.println("WRONG, " + wrong.size() + " times; the first: " + wrong.getFirst());
         return 1;
-    }
-
-    private static void remove(Path folder) throws IOException {
-        List<Path> all;
-        try (Stream<Path> within = Files.walk(folder)) {
-            all = within.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path each : all) Files.deleteIfExists(each);
     }
 }

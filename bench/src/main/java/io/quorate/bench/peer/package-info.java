@@ -3,7 +3,7 @@
 /// Begin at [ServerProcess]; a [ServerCommand] describes how to start one. [CpuTime] reads the resource usage of
 /// processes from `/proc`, so this package needs Linux.
 ///
-/// May use `server.client`. Used by `aging`, `figures`, `single` and `cluster`.
+/// May use `server.client` and `server.process`. Used by `aging`, `figures`, `single` and `cluster`.
 ///
 /// Holds: no server outlives this process, unless this process is killed by a signal that cannot be caught.
 @NullMarked

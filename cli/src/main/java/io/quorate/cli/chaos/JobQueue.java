@@ -1,25 +1,24 @@
 package io.quorate.cli.chaos;
 
 import io.quorate.cli.cluster.SystemCommand;
+import io.quorate.server.process.ChildProcess;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /// BullMQ with a producer and a worker, from the applications of the tests. It ends with an error if a completed job
 /// runs again, and does not end while a job is missing.
 final class JobQueue implements AutoCloseable {
     private static final List<String> FILES = List.of("package.json", "package-lock.json", "bullmq.mjs", "work.mjs");
-    private static final long END_MINUTES = 3;
+    private static final Duration END_WITHIN = Duration.ofMinutes(3);
 
-    private final Process process;
-    private final Path log;
+    private final ChildProcess process;
 
-    private JobQueue(Process process, Path log) {
+    private JobQueue(ChildProcess process) {
         this.process = process;
-        this.log = log;
     }
 
     /// Copies the application into a folder, and installs its packages there.
@@ -36,34 +35,29 @@ final class JobQueue implements AutoCloseable {
     }
 
     static JobQueue start(Path folder, InetSocketAddress node) throws IOException {
-        Path log = folder.resolve("log");
         var builder = new ProcessBuilder("node", "bullmq.mjs", Integer.toString(node.getPort()), "faults")
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile());
+                .directory(folder.toFile());
         builder.environment().put("NODE_ADDRESS", node.getHostString());
         builder.environment().put("REST_FILE", "rest");
-        Process process = builder.start();
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-        return new JobQueue(process, log);
+        return new JobQueue(ChildProcess.start("the job queue", builder, folder.resolve("log")).killedAtExit());
     }
 
     /// Lets the queue finish its jobs.
     ///
     /// @return its account
     /// @throws IOException if a job is lost, or was run after its completion
-    String finish() throws IOException, InterruptedException {
-        process.getOutputStream().close();
-        boolean hasEnded = process.waitFor(END_MINUTES, TimeUnit.MINUTES);
-        List<String> lines = Files.readAllLines(log);
+    String finish() throws IOException {
+        process.endInput();
+        boolean hasEnded = process.awaitEnd(END_WITHIN);
+        List<String> lines = process.lastLines();
         String last = lines.isEmpty() ? "no output" : lines.getLast();
         if (!hasEnded) throw new IOException("the job queue still waits for a job: " + last);
-        if (process.exitValue() != 0) throw new IOException("the job queue has failed: " + last);
+        if (process.exitStatus() != 0) throw new IOException("the job queue has failed: " + last);
         return last.replace("end: ", "");
     }
 
     @Override
     public void close() {
-        process.destroyForcibly();
+        process.kill();
     }
 }

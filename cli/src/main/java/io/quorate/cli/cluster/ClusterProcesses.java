@@ -2,14 +2,14 @@ package io.quorate.cli.cluster;
 
 import io.quorate.cli.status.AdminPort;
 import io.quorate.server.config.FreePorts;
+import io.quorate.server.process.ChildProcess;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -17,11 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The nodes of a cluster as child processes on free ports, numbered from 0. Not thread-safe, except [#address].
 public final class ClusterProcesses implements AutoCloseable {
-    /// Long enough for a machine that builds and tests at the same time; a node that takes longer hangs.
-    private static final Duration READY_WITHIN = Duration.ofMinutes(3);
-
     private static final Duration STOP_WITHIN = Duration.ofMinutes(1);
-    private static final long POLL_MILLIS = 50;
 
     /// Small buffers, so that segments fill up, the store is flushed and snapshots are needed within seconds.
     private static final List<String> SMALL = List.of(
@@ -52,36 +48,38 @@ public final class ClusterProcesses implements AutoCloseable {
         }
     }
 
-    private record Ports(int plain, int direct, int peer, int admin) {}
+    /// A node with its ports, which it keeps from one process to the next.
+    private static final class Node {
+        final Site site;
+        final int plain;
+        final int direct;
+        final int peer;
+        final int admin;
+        String classPath;
+        @Nullable ChildProcess process;
+
+        Node(Site site, String classPath) throws IOException {
+            this.site = site;
+            this.classPath = classPath;
+            plain = FreePorts.next();
+            direct = FreePorts.next();
+            peer = FreePorts.next();
+            admin = FreePorts.next();
+        }
+    }
 
     /// Grows with [#add]; other threads may read it.
-    private volatile List<Site> sites;
+    private final List<Node> nodes = new CopyOnWriteArrayList<>();
 
     private final Path logs;
     private final List<String> flags;
     /// Further options of `quorate start`, the same for all nodes.
     private final List<String> options;
 
-    private volatile List<Ports> ports;
-    private @Nullable NodeProcess[] nodes;
-    /// The class path with the program of each node.
-    private String[] classPaths;
-
-    private ClusterProcesses(
-            List<Site> sites,
-            Path logs,
-            List<String> flags,
-            List<String> options,
-            String classPath,
-            List<Ports> ports) {
-        this.sites = List.copyOf(sites);
+    private ClusterProcesses(Path logs, List<String> flags, List<String> options) {
         this.logs = logs;
         this.flags = List.copyOf(flags);
         this.options = List.copyOf(options);
-        this.ports = ports;
-        nodes = new @Nullable NodeProcess[ports.size()];
-        classPaths = new String[ports.size()];
-        Arrays.fill(classPaths, classPath);
     }
 
     /// Starts a short-lived cluster on loopback, and waits until it serves.
@@ -101,20 +99,19 @@ public final class ClusterProcesses implements AutoCloseable {
     /// Like [#start(int, Path, List)], with four shards in each node.
     public static ClusterProcesses startWithShards(int count, Path folder, List<String> flags) throws IOException {
         return start(
-                local(count, folder), folder, flags, List.of("--set=shards=4"), System.getProperty("java.class.path"));
+                local(count, folder), folder, flags, List.of("--set=shards=4"), ownClassPath());
     }
 
     /// Starts a short-lived cluster on loopback in which all keys lie in one partition, and waits until it serves.
     ///
     /// @param folder for the nodes' data and output
     public static ClusterProcesses startWhole(int count, Path folder) throws IOException {
-        String classPath = System.getProperty("java.class.path");
-        return start(local(count, folder), folder, BRIEF, List.of("--partition=one"), classPath);
+        return start(local(count, folder), folder, BRIEF, List.of("--partition=one"), ownClassPath());
     }
 
     /// Starts a short-lived cluster on loopback with the default layout: it begins whole, and gathers by itself.
     public static ClusterProcesses startUsual(int count, Path folder) throws IOException {
-        return start(local(count, folder), folder, BRIEF, List.of(BEGINS_WHOLE), System.getProperty("java.class.path"));
+        return start(local(count, folder), folder, BRIEF, List.of(BEGINS_WHOLE), ownClassPath());
     }
 
     /// Starts a short-lived cluster on loopback without plain ports, and waits until it serves. [#port] and
@@ -122,7 +119,7 @@ public final class ClusterProcesses implements AutoCloseable {
     ///
     /// @param options further options of `quorate start`, with `--tls-cert-file=...`
     public static ClusterProcesses startWithTls(int count, Path folder, List<String> options) throws IOException {
-        return start(local(count, folder), folder, BRIEF, options, System.getProperty("java.class.path"));
+        return start(local(count, folder), folder, BRIEF, options, ownClassPath());
     }
 
     /// Starts a cluster with the default layout and the default buffers, and waits until it serves.
@@ -132,7 +129,11 @@ public final class ClusterProcesses implements AutoCloseable {
             throws IOException {
         List<String> all = Stream.concat(Stream.of(BEGINS_WHOLE, USUAL_BUFFERS), options.stream())
                 .toList();
-        return start(sites, logs, flags, all, System.getProperty("java.class.path"));
+        return start(sites, logs, flags, all, ownClassPath());
+    }
+
+    private static String ownClassPath() {
+        return System.getProperty("java.class.path");
     }
 
     private static List<Site> local(int count, Path folder) {
@@ -147,7 +148,7 @@ public final class ClusterProcesses implements AutoCloseable {
     /// @param logs folder for the nodes' output
     /// @param flags JVM flags for each node
     public static ClusterProcesses start(List<Site> sites, Path logs, List<String> flags) throws IOException {
-        return start(sites, logs, flags, System.getProperty("java.class.path"));
+        return start(sites, logs, flags, ownClassPath());
     }
 
     /// Like [#start(List, Path, List)], with another version of the program.
@@ -161,7 +162,8 @@ public final class ClusterProcesses implements AutoCloseable {
     private static ClusterProcesses start(
             List<Site> sites, Path logs, List<String> flags, List<String> options, String classPath)
             throws IOException {
-        var cluster = new ClusterProcesses(sites, logs, flags, options, classPath, freePorts(sites.size()));
+        var cluster = new ClusterProcesses(logs, flags, options);
+        for (Site site : sites) cluster.nodes.add(new Node(site, classPath));
         try {
             for (int node = 0; node < sites.size(); node++) cluster.launch(node);
             for (int node = 0; node < sites.size(); node++) cluster.awaitReady(node);
@@ -173,7 +175,7 @@ public final class ClusterProcesses implements AutoCloseable {
     }
 
     public int size() {
-        return ports.size();
+        return nodes.size();
     }
 
     /// The name of a node.
@@ -183,32 +185,32 @@ public final class ClusterProcesses implements AutoCloseable {
 
     /// The port of a node for clients that know of no cluster.
     public int port(int node) {
-        return ports.get(node).plain();
+        return nodes.get(node).plain;
     }
 
     /// The port of a node for cluster clients.
     public int directPort(int node) {
-        return ports.get(node).direct();
+        return nodes.get(node).direct;
     }
 
     /// The port of a node for other nodes.
     public int peerPort(int node) {
-        return ports.get(node).peer();
+        return nodes.get(node).peer;
     }
 
     /// The address of [#port].
     public InetSocketAddress address(int node) {
-        return new InetSocketAddress(sites.get(node).address(), port(node));
+        return new InetSocketAddress(nodes.get(node).site.address(), port(node));
     }
 
     /// The data folder of a node.
     public Path data(int node) {
-        return sites.get(node).data();
+        return nodes.get(node).site.data();
     }
 
     /// The port of a node for operators.
     public AdminPort admin(int node) {
-        return new AdminPort(sites.get(node).address(), ports.get(node).admin());
+        return new AdminPort(nodes.get(node).site.address(), nodes.get(node).admin);
     }
 
     // ---- What is done to nodes ----
@@ -219,11 +221,7 @@ public final class ClusterProcesses implements AutoCloseable {
     /// @return the node's number
     public int add(Site site, String classPath) throws IOException {
         int node = size();
-        sites = Stream.concat(sites.stream(), Stream.of(site)).toList();
-        nodes = Arrays.copyOf(nodes, node + 1);
-        classPaths = Arrays.copyOf(classPaths, node + 1);
-        classPaths[node] = classPath;
-        ports = Stream.concat(ports.stream(), freePorts(1).stream()).toList();
+        nodes.add(new Node(site, classPath));
         launch(node);
         awaitReady(node);
         return node;
@@ -233,40 +231,36 @@ public final class ClusterProcesses implements AutoCloseable {
     ///
     /// @param classPath class path of that program
     public void use(int node, String classPath) {
-        classPaths[node] = classPath;
+        nodes.get(node).classPath = classPath;
     }
 
     /// Starts a stopped node, without waiting for it.
     public void launch(int node) throws IOException {
-        Site site = sites.get(node);
-        Ports its = ports.get(node);
+        Node its = nodes.get(node);
+        Site site = its.site;
+        String join = nodes.stream()
+                .map(each -> each.site.address() + ":" + each.peer)
+                .collect(Collectors.joining(","));
         boolean hasTls = options.stream().anyMatch(option -> option.startsWith("--tls-cert-file="));
         List<String> words = new ArrayList<>(List.of(
                 "--name=" + name(node),
                 "--zone=z" + (node + 1),
-                "--join=" + joined(),
+                "--join=" + join,
                 "--host=" + site.address(),
-                (hasTls ? "--tls-port=" : "--port=") + its.plain(),
-                (hasTls ? "--tls-direct-port=" : "--direct-port=") + its.direct(),
-                "--peer-port=" + its.peer(),
-                "--admin-port=" + its.admin(),
+                (hasTls ? "--tls-port=" : "--port=") + its.plain,
+                (hasTls ? "--tls-direct-port=" : "--direct-port=") + its.direct,
+                "--peer-port=" + its.peer,
+                "--admin-port=" + its.admin,
                 "--data=" + site.data()));
         if (hasTls) words.add("--port=-1");
         // Only this machine reaches a network namespace of our own.
         if (!site.before().isEmpty()) words.add("--no-protected-mode");
         // Faults and tests are to meet requests that cross partitions. Earlier versions always begin with 64.
-        if (classPaths[node].equals(System.getProperty("java.class.path")) && !options.contains(BEGINS_WHOLE))
+        if (its.classPath.equals(ownClassPath()) && !options.contains(BEGINS_WHOLE))
             words.addAll(List.of("--set=initial-partitions=64", "--set=gather=manual"));
         words.addAll(options);
         if (!words.remove(USUAL_BUFFERS)) for (String assignment : SMALL) words.add("--set=" + assignment);
-        nodes[node] = NodeProcess.start(site.before(), flags, classPaths[node], words, log(node), _ -> {});
-    }
-
-    private String joined() {
-        return IntStream.range(0, size())
-                .mapToObj(node ->
-                        sites.get(node).address() + ":" + ports.get(node).peer())
-                .collect(Collectors.joining(","));
+        its.process = ChildProcess.start(name(node), NodeLauncher.node(site.before(), flags, its.classPath, words), log(node));
     }
 
     /// The file with the output of all processes of a node.
@@ -278,18 +272,10 @@ public final class ClusterProcesses implements AutoCloseable {
     ///
     /// @throws IOException with the end of its output, if it ends or takes too long
     public void awaitReady(int node) throws IOException {
-        long began = System.nanoTime();
-        while (!isReady(node)) {
-            boolean isLate = System.nanoTime() - began > READY_WITHIN.toNanos();
-            if (isLate || !running(node).isAlive()) {
-                throw new IOException(name(node) + (isLate ? " is not ready; " : " has ended; ") + output());
-            }
-            try {
-                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-            } catch (InterruptedException interrupt) {
-                Thread.currentThread().interrupt();
-                throw new IOException("interrupted", interrupt);
-            }
+        try {
+            running(node).awaitReady(() -> isReady(node));
+        } catch (IOException failure) {
+            throw new IOException(name(node) + " is not ready; " + output(), failure); // the cause may be elsewhere
         }
     }
 
@@ -302,19 +288,19 @@ public final class ClusterProcesses implements AutoCloseable {
     }
 
     /// Sends `kill -9`, and waits until the process has ended.
-    public void kill(int node) throws InterruptedException {
+    public void kill(int node) {
         running(node).kill();
-        nodes[node] = null;
+        nodes.get(node).process = null;
     }
 
     /// Sends SIGTERM, and waits until the process has ended.
     ///
     /// @return its exit status
-    public int stop(int node) throws InterruptedException {
-        NodeProcess stopping = running(node);
-        nodes[node] = null;
+    public int stop(int node) {
+        ChildProcess stopping = running(node);
+        nodes.get(node).process = null;
         stopping.terminate();
-        stopping.awaitEnd(STOP_WITHIN.toMillis());
+        stopping.awaitEnd(STOP_WITHIN);
         return stopping.exitStatus();
     }
 
@@ -324,7 +310,7 @@ public final class ClusterProcesses implements AutoCloseable {
     }
 
     /// Sends SIGCONT.
-    public void resume(int node) throws InterruptedException {
+    public void resume(int node) {
         running(node).resume();
     }
 
@@ -332,7 +318,7 @@ public final class ClusterProcesses implements AutoCloseable {
 
     /// True if a node was started and not stopped since. It may have ended by itself.
     public boolean isLaunched(int node) {
-        return nodes[node] != null;
+        return nodes.get(node).process != null;
     }
 
     /// The process ID of a node.
@@ -343,43 +329,23 @@ public final class ClusterProcesses implements AutoCloseable {
     /// The end of the output of all started nodes.
     public String output() {
         var all = new StringBuilder();
-        for (int node = 0; node < nodes.length; node++) {
-            NodeProcess each = nodes[node];
+        for (int node = 0; node < size(); node++) {
+            ChildProcess each = nodes.get(node).process;
             if (each == null) continue;
-            all.append(name(node))
-                    .append(each.isAlive() ? "" : ", which has ended")
-                    .append(":\n  ");
-            try {
-                all.append(String.join("\n  ", each.lastLines())).append('\n');
-            } catch (IOException unreadable) {
-                all.append(unreadable).append('\n');
-            }
+            all.append(name(node)).append(each.isAlive() ? ":\n  " : ", which has ended:\n  ");
+            all.append(String.join("\n  ", each.lastLines())).append('\n');
         }
         return all.toString();
     }
 
-    private NodeProcess running(int node) {
-        NodeProcess running = nodes[node];
+    private ChildProcess running(int node) {
+        ChildProcess running = nodes.get(node).process;
         if (running == null) throw new IllegalStateException(name(node) + " is not running");
         return running;
     }
 
     @Override
     public void close() {
-        for (int node = 0; node < nodes.length; node++) {
-            try {
-                if (nodes[node] != null) kill(node);
-            } catch (InterruptedException interrupt) {
-                Thread.currentThread().interrupt(); // the node ends when its input ends, with this process
-            }
-        }
-    }
-
-    private static List<Ports> freePorts(int count) throws IOException {
-        List<Ports> free = new ArrayList<>();
-        for (int node = 0; node < count; node++) {
-            free.add(new Ports(FreePorts.next(), FreePorts.next(), FreePorts.next(), FreePorts.next()));
-        }
-        return List.copyOf(free);
+        for (int node = 0; node < size(); node++) if (isLaunched(node)) kill(node);
     }
 }

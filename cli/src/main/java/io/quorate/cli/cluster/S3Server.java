@@ -1,6 +1,7 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.server.config.FreePorts;
+import io.quorate.server.process.ChildProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -25,11 +26,11 @@ public final class S3Server implements AutoCloseable {
     private static final String KEY = "quorate";
     private static final String SECRET = "for-tests-only";
 
-    private final Process process;
+    private final ChildProcess process;
     private final URI endpoint;
     private final S3Client client;
 
-    private S3Server(Process process, String address, int port) {
+    private S3Server(ChildProcess process, String address, int port) {
         this.process = process;
         endpoint = URI.create("http://" + address + ":" + port);
         client = S3Client.builder()
@@ -78,23 +79,16 @@ public final class S3Server implements AutoCloseable {
                 "filer.port",
                 "filer.port.grpc",
                 "s3.port.grpc")) words.add("-" + name + "=" + FreePorts.next());
-        Path log = folder.resolve("log");
-        Process process;
+        ChildProcess process;
         try {
-            process = new ProcessBuilder(words)
-                    .directory(folder.toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(log.toFile())
-                    .start();
+            process = ChildProcess.start(
+                    "weed", new ProcessBuilder(words).directory(folder.toFile()), folder.resolve("log"));
         } catch (IOException missing) {
             throw new IOException(
                     "weed of SeaweedFS does not start; install it from conda-forge, as .ci/install does", missing);
         }
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-        var server = new S3Server(process, address, port);
-        while (!server.isReady())
-            if (!process.isAlive() || Thread.interrupted())
-                throw new IOException("weed has not started:\n" + Files.readString(log));
+        var server = new S3Server(process.killedAtExit(), address, port);
+        process.awaitReady(server::isReady);
         return server;
     }
 
@@ -146,6 +140,6 @@ public final class S3Server implements AutoCloseable {
     @Override
     public void close() {
         client.close();
-        process.destroyForcibly().onExit().join();
+        process.kill();
     }
 }

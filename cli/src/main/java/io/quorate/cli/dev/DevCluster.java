@@ -1,6 +1,6 @@
 package io.quorate.cli.dev;
 
-import io.quorate.cli.cluster.NodeProcess;
+import io.quorate.cli.cluster.NodeLauncher;
 import io.quorate.cli.status.Access;
 import io.quorate.cli.status.AdminPort;
 import io.quorate.cli.status.ClientPort;
@@ -9,6 +9,7 @@ import io.quorate.cli.status.TextTable;
 import io.quorate.cli.terminal.CommandName;
 import io.quorate.core.control.Metadata;
 import io.quorate.core.table.TableOptions;
+import io.quorate.server.process.ChildProcess;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.ConnectException;
@@ -38,7 +39,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     private static final long POLL_MILLIS = 50;
     private static final int DISTANCE_STEP_MILLIS = 100;
     /// Time for a node to hand over and to make a checkpoint; a node that takes longer hangs.
-    private static final long STOP_MILLIS_MAX = 15_000;
+    private static final Duration STOP_WITHIN = Duration.ofSeconds(15);
 
     /// The state of a node's process.
     enum Condition {
@@ -55,7 +56,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     private final Optional<DevTls> tls;
     private final PrintWriter out;
     private final Map<String, Place> places = new LinkedHashMap<>();
-    private final Map<String, NodeProcess> processes = new LinkedHashMap<>();
+    private final Map<String, ChildProcess> processes = new LinkedHashMap<>();
     /// Null without `--chaos`.
     private final @Nullable LinkFaults faults;
     /// Null without `--chaos`, and before the cluster is ready.
@@ -126,24 +127,16 @@ final class DevCluster implements Control.Requests, AutoCloseable {
         all.add(token.option());
         all.addAll(options);
         startedNanos.put(place.name(), System.nanoTime());
-        processes.put(
-                place.name(),
-                NodeProcess.start(all, place.log(plan.folder()), places.size(), ended -> tellOfEnd(place, ended)));
+        var process = ChildProcess.start(place.name(), NodeLauncher.oneOf(places.size(), all), place.log(plan.folder()));
+        processes.put(place.name(), process);
+        process.whenEndedByItself(() -> tellOfEnd(place, process));
     }
 
-    private synchronized void tellOfEnd(Place place, NodeProcess ended) {
+    private synchronized void tellOfEnd(Place place, ChildProcess ended) {
         if (isClosed || !isReady) return; // the method that waits for the node reports its end
         out.println(place.name() + " has ended by itself, with status " + ended.exitStatus() + "; the end of its log:");
-        out.println(lastLines(ended));
+        out.println("  " + String.join("\n  ", ended.lastLines()));
         out.flush();
-    }
-
-    private static String lastLines(NodeProcess ended) {
-        try {
-            return "  " + String.join("\n  ", ended.lastLines());
-        } catch (IOException unreadable) {
-            return "  (its log cannot be read: " + unreadable.getMessage() + ")";
-        }
     }
 
     // ---- Waiting ----
@@ -194,7 +187,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     private List<String> whyNotReady(Collection<Place> wanted) throws IOException {
         List<String> waiting = new ArrayList<>();
         for (Place place : wanted) {
-            NodeProcess process = process(place.name());
+            ChildProcess process = process(place.name());
             if (process == null || !process.isAlive()) throw notStarted(place, process);
             try {
                 admin(place).whyNotServing().ifPresent(why -> waiting.add(place.name() + " (" + why + ")"));
@@ -205,7 +198,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
         return waiting;
     }
 
-    private DevException notStarted(Place place, @Nullable NodeProcess process) throws IOException {
+    private DevException notStarted(Place place, @Nullable ChildProcess process) {
         if (process == null) return new DevException(place.name() + " was not started");
         List<String> lines = process.lastLines();
         return new DevException(
@@ -216,7 +209,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
         return token.at(place.admin());
     }
 
-    private synchronized @Nullable NodeProcess process(String name) {
+    private synchronized @Nullable ChildProcess process(String name) {
         return processes.get(name);
     }
 
@@ -262,10 +255,10 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     }
 
     private interface Action {
-        String on(Place place) throws IOException, InterruptedException;
+        String on(Place place) throws IOException;
     }
 
-    private String each(List<String> words, Action action) throws IOException, InterruptedException {
+    private String each(List<String> words, Action action) throws IOException {
         List<String> names = withNodes(words);
         for (String name : names) {
             if (!places.containsKey(name)) {
@@ -285,8 +278,8 @@ final class DevCluster implements Control.Requests, AutoCloseable {
         return all;
     }
 
-    private NodeProcess alive(Place place) throws DevException {
-        NodeProcess process = process(place.name());
+    private ChildProcess alive(Place place) throws DevException {
+        ChildProcess process = process(place.name());
         if (process == null || !process.isAlive()) {
             throw new DevException(place.name() + " is not running: " + CommandName.typed() + " dev restart "
                     + place.name() + " starts it");
@@ -294,7 +287,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
         return process;
     }
 
-    private String kill(Place place) throws IOException, InterruptedException {
+    private String kill(Place place) throws IOException {
         alive(place).kill();
         return place.name() + " killed";
     }
@@ -304,18 +297,18 @@ final class DevCluster implements Control.Requests, AutoCloseable {
         return place.name() + " paused";
     }
 
-    private String resume(Place place) throws IOException, InterruptedException {
+    private String resume(Place place) throws IOException {
         alive(place).resume();
         if (faults != null) tellFaults(place);
         return place.name() + " goes on";
     }
 
-    private String restart(Place place) throws IOException, InterruptedException {
-        NodeProcess process = process(place.name());
+    private String restart(Place place) throws IOException {
+        ChildProcess process = process(place.name());
         boolean wasAlive = process != null && process.isAlive();
         if (process != null && wasAlive) {
             process.terminate();
-            process.awaitEnd(STOP_MILLIS_MAX);
+            process.awaitEnd(STOP_WITHIN);
         }
         start(place);
         if (faults != null && !faults.isHealed()) {
@@ -341,7 +334,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     /// Sends the changed faults to the nodes.
     String change(String said) throws IOException {
         for (Place place : places.values()) {
-            NodeProcess process = process(place.name());
+            ChildProcess process = process(place.name());
             // A paused node is told when it resumes, and a stopped one when it runs again.
             if (process == null || !process.isAlive() || process.isPaused()) continue;
             try {
@@ -386,7 +379,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     // ---- What there is to see ----
 
     Condition condition(Place place) {
-        NodeProcess process = process(place.name());
+        ChildProcess process = process(place.name());
         return process == null || !process.isAlive()
                 ? Condition.KILLED
                 : process.isPaused() ? Condition.PAUSED : Condition.RUNNING;
@@ -430,7 +423,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
         var access = new Access("", "", clientTls());
         Metadata newest = null;
         for (Place place : places.values()) {
-            NodeProcess process = process(place.name());
+            ChildProcess process = process(place.name());
             if (process == null || !process.isAlive() || process.isPaused()) continue;
             try {
                 Metadata said = new ClientPort("127.0.0.1", place.port(), access)
@@ -450,13 +443,13 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     }
 
     private String state(Place place) {
-        NodeProcess process = process(place.name());
+        ChildProcess process = process(place.name());
         if (process == null || !process.isAlive()) return "none";
         return (process.isPaused() ? "paused " : "") + process.pid();
     }
 
     private String leads(Place place) {
-        NodeProcess process = process(place.name());
+        ChildProcess process = process(place.name());
         if (process == null || !process.isAlive() || process.isPaused()) return "?";
         try {
             return Long.toString(ClusterReport.ask(admin(place)).ledHere());
@@ -470,17 +463,12 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     /// Stops all nodes, and waits until they have ended.
     @Override
     public void close() {
-        List<NodeProcess> all;
+        List<ChildProcess> all;
         synchronized (this) {
             isClosed = true;
             all = List.copyOf(processes.values());
         }
-        try {
-            for (NodeProcess process : all) process.terminate();
-            for (NodeProcess process : all) process.awaitEnd(STOP_MILLIS_MAX);
-        } catch (InterruptedException interrupted) {
-            // The nodes end when their input ends, with this process.
-            Thread.currentThread().interrupt();
-        }
+        for (ChildProcess process : all) process.terminate();
+        for (ChildProcess process : all) process.awaitEnd(STOP_WITHIN);
     }
 }

@@ -1,12 +1,11 @@
 package io.quorate.cli.dev;
 
+import io.quorate.server.process.WorkFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -78,10 +77,6 @@ record RunFolder(Path path) {
 
     /// Removes the folder with its contents.
     void remove() throws IOException {
-        List<Path> all = new ArrayList<>();
-        try (Stream<Path> within = Files.walk(path)) {
-            within.sorted(Comparator.reverseOrder()).forEach(all::add);
-        }
-        for (Path each : all) Files.deleteIfExists(each);
+        WorkFolder.delete(path);
     }
 }

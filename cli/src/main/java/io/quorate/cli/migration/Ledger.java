@@ -2,6 +2,7 @@ package io.quorate.cli.migration;
 
 import io.quorate.core.store.RowKey;
 import io.quorate.server.client.RespClient;
+import io.quorate.server.process.WorkFolder;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -87,7 +88,7 @@ final class Ledger implements AutoCloseable {
             Path folder = folderOf(all, "to-", List.of(job.to().address(), identity));
             Path lived = folder.resolve("life");
             if (isEmpty && Files.exists(lived) && !Files.readString(lived).equals(life)) {
-                Scratch.delete(folder);
+                WorkFolder.delete(folder);
                 folder = folderOf(all, "to-", List.of(job.to().address(), identity));
             }
             Files.writeString(folder.resolve("life"), life);

@@ -1,6 +1,7 @@
 package io.quorate.cli.migration;
 
 import io.quorate.cli.node.Launched;
+import io.quorate.server.process.WorkFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +43,6 @@ final class EmptyNode implements BeforeAllCallback, BeforeEachCallback, AfterAll
     @Override
     public void afterAll(ExtensionContext context) throws IOException {
         if (node != null) node.close();
-        if (data != null) Scratch.delete(data);
+        if (data != null) WorkFolder.delete(data);
     }
 }

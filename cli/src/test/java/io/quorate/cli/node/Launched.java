@@ -1,7 +1,7 @@
 package io.quorate.cli.node;
 
 import io.quorate.cli.Main;
-import io.quorate.cli.cluster.NodeProcess;
+import io.quorate.server.process.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -10,35 +10,27 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A `quorate` command that a test has started as a [NodeProcess], and its output.
+/// A `quorate` command that a test has started as a [ChildProcess], and its output.
 public final class Launched implements AutoCloseable {
     /// Long enough for a machine that builds and tests at the same time; a node that takes longer hangs.
-    private static final Duration READY_WITHIN = Duration.ofMinutes(3);
+    private static final Duration END_WITHIN = Duration.ofMinutes(3);
 
     private static final int LOG_LINES = 40;
     private static final Pattern READY = Pattern.compile("node\\.ready\\b.*\\bport=(\\d+)");
-    private static final long LOOK_MILLIS = 10;
-    private static final Set<Launched> RUNNING = ConcurrentHashMap.newKeySet();
-
-    static {
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> RUNNING.forEach(Launched::close)));
-    }
 
     private final Path log = Files.createTempFile("quorate", ".out");
     private final Path errors = Files.createTempFile("quorate", ".err");
-    private final NodeProcess process;
+    private final ChildProcess process;
 
     private Launched(List<String> arguments) throws IOException {
         log.toFile().deleteOnExit();
         errors.toFile().deleteOnExit();
-        process = NodeProcess.run(arguments, log, errors);
-        RUNNING.add(this);
+        var command = new ProcessBuilder(arguments).redirectError(errors.toFile());
+        process = ChildProcess.start("the node", command, log).killedAtExit();
     }
 
     /// Starts a node, without waiting for it.
@@ -59,6 +51,7 @@ public final class Launched implements AutoCloseable {
     /// Starts another program with the flags of a node.
     static Launched run(Class<?> main, List<String> flags, String... words) throws IOException {
         var command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-XX:+UseSerialGC",
@@ -92,22 +85,17 @@ public final class Launched implements AutoCloseable {
 
     /// Waits for a line of the output, which may have been printed already.
     public String awaitLine(Predicate<String> wanted) throws IOException {
-        long began = System.nanoTime();
-        for (boolean hasEnded = false; ; hasEnded = waiting(() -> process.endsWithin(LOOK_MILLIS))) {
-            for (String line : lines(log)) if (wanted.test(line)) return line;
-            if (hasEnded) throw new IOException("the node ended without the line; it said:\n" + output());
-            if (System.nanoTime() - began > READY_WITHIN.toNanos())
-                throw new IOException("the node did not print the line; it said:\n" + output());
+        try {
+            process.awaitReady(() -> lines(log).stream().anyMatch(wanted));
+        } catch (IOException failure) {
+            throw new IOException("the node did not print the line; it said:\n" + output(), failure);
         }
+        return lines(log).stream().filter(wanted).findFirst().orElseThrow();
     }
 
     /// Sends `kill -9`, and waits until the process has ended.
     public void kill() {
-        waiting(() -> {
-            process.kill();
-            return true;
-        });
-        RUNNING.remove(this);
+        process.kill();
     }
 
     public long pid() {
@@ -116,14 +104,14 @@ public final class Launched implements AutoCloseable {
 
     /// Sends SIGTERM, without waiting.
     public void terminate() {
-        if (process.isAlive()) ProcessHandle.of(pid()).ifPresent(ProcessHandle::destroy);
+        process.terminate();
     }
 
     /// Waits until the process has ended by itself.
     ///
     /// @return its exit status
     public int awaitEnd() {
-        if (!waiting(() -> process.awaitEnd(READY_WITHIN.toMillis())))
+        if (!process.awaitEnd(END_WITHIN))
             throw new IllegalStateException("the node did not end; it said:\n" + output());
         return process.exitStatus();
     }
@@ -159,19 +147,6 @@ public final class Launched implements AutoCloseable {
                     .toList();
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
-        }
-    }
-
-    private interface Wait {
-        boolean hasEnded() throws InterruptedException;
-    }
-
-    private static boolean waiting(Wait wait) {
-        try {
-            return wait.hasEnded();
-        } catch (InterruptedException interrupt) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", interrupt);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.deploy.Await;
+import io.quorate.server.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,10 +13,10 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-class NodeProcessTest {
+class NodeLauncherTest {
     @Test
     void aNodeGetsNoJarOfTheToolsWhereverQuorateIsInstalled() {
-        assertThat(NodeProcess.withoutTools("/opt/tools/lib/core.jar:/opt/tools/tools/sim.jar:/opt/tools/classes"))
+        assertThat(NodeLauncher.withoutTools("/opt/tools/lib/core.jar:/opt/tools/tools/sim.jar:/opt/tools/classes"))
                 .isEqualTo("/opt/tools/lib/core.jar:/opt/tools/classes");
     }
 
@@ -25,7 +26,7 @@ class NodeProcessTest {
     void sigtermLeavesTheInputOfANodeOpen(@TempDir Path folder) throws IOException, InterruptedException {
         Path log = folder.resolve("log");
         List<String> shell = List.of("sh", "-c", "trap '' TERM; echo ready; read -r line; echo \"read $line\"");
-        NodeProcess node = NodeProcess.start(shell, List.of(), "", List.of(), log, _ -> {});
+        ChildProcess node = ChildProcess.start("n1", NodeLauncher.node(shell, List.of(), "", List.of()), log);
         try {
             Await.until(() -> assertThat(log).hasContent("ready"));
             node.terminate();
