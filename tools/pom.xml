@@ -11,7 +11,7 @@
 
   <artifactId>quorate-tools</artifactId>
   <name>Quorate tools</name>
-  <description>The commands plan, scenario and verify</description>
+  <description>The commands chaos, plan, scenario and verify</description>
 
   <dependencies>
     <dependency>

@@ -25,7 +25,6 @@ enum Subcommand {
     EXPORT,
     BATCH,
     SIM,
-    CHAOS,
     BENCH,
     VERSION;
 
@@ -60,7 +59,6 @@ enum Subcommand {
             case EXPORT -> new ExportCommand();
             case BATCH -> BatchCommand.withJobs();
             case SIM -> new SimCommand();
-            case CHAOS -> new ChaosCommand();
             case BENCH -> new BenchCommand();
             case VERSION -> new VersionCommand();
         };

@@ -1,7 +1,7 @@
 /// The `quorate` command.
 ///
 /// Begin at [Main]. A [Subcommand] each, one class per command; `seeds` runs the simulator. May use `bench`, `certs`,
-/// `chaos`, `core`, `dev`, `doctor`, `explore`, `migration`, `progress`, `rdb`, `seeds`, `server`, `sim`,
+/// `core`, `dev`, `doctor`, `explore`, `migration`, `progress`, `rdb`, `seeds`, `server`, `sim`,
 /// `status`, `storage` and `terminal`. Used by nobody.
 @NullMarked
 package io.quorate.cli;

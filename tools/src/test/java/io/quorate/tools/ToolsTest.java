@@ -17,7 +17,7 @@ class ToolsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"plan", "plan grow", "plan lose", "plan year", "plan size", "scenario", "verify"})
+    @ValueSource(strings = {"chaos", "plan", "plan grow", "plan lose", "plan year", "plan size", "scenario", "verify"})
     void everyCommandHasHelp(String command) {
         assertThat(Run.of("--help").out()).contains("\n  " + command.split(" ", -1)[0]);
         assertThat(Run.of(command + " --help").out()).startsWith("Usage: quorate " + command);
@@ -25,6 +25,9 @@ class ToolsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            chaos --no-such-option | quorate chaos --help
+            chaos --minutes 0 | --minutes: 0 (must be 1 to
+            chaos --data-mib 50 | with --real-size
             plan | name grow, lose, year or size
             plan grow --nodes 0 | --nodes: '0' (must be a number from 1 to 4,096)
             plan grow --nodes 2.5 | must be a whole number

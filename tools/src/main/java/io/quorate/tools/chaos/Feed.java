@@ -1,4 +1,4 @@
-package io.quorate.cli.chaos;
+package io.quorate.tools.chaos;
 
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;

@@ -1,4 +1,4 @@
-package io.quorate.cli.chaos;
+package io.quorate.tools.chaos;
 
 import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.cli.cluster.ClusterWorkload;
@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 /// Runs a cluster and clients, and injects one fault after another until the time is over.
 ///
 /// The process of one node is not restarted during the second half, so that its resource usage can be compared.
-public final class ChaosRun {
+final class ChaosRun {
     private static final int NODES = 3;
 
     /// Enough for the data of a run, whose keys are deleted continually.
@@ -47,7 +47,7 @@ public final class ChaosRun {
     /// @param time duration of the run
     /// @param seed chooses faults, nodes and times; their effect on the machine differs each time
     /// @param folder for the nodes' output and data
-    public ChaosRun(Duration time, long seed, Path folder, PrintWriter out) {
+    ChaosRun(Duration time, long seed, Path folder, PrintWriter out) {
         this.time = time;
         random = new SplittableRandom(seed);
         this.folder = folder;
@@ -57,7 +57,7 @@ public final class ChaosRun {
     /// Runs the cluster until the time is over.
     ///
     /// @return the failed checks; empty if all passed
-    public List<String> run() throws IOException, InterruptedException {
+    List<String> run() throws IOException, InterruptedException {
         try (var around = Surroundings.open(NODES, DISK_MEGABYTES, folder)) {
             around.whyNot().ifPresent(why -> say("no network faults and no loss of power: " + why));
             try (var cluster = ClusterProcesses.start(around.sites(), folder, Resources.MEASURABLE)) {

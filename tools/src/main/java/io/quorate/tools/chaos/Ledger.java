@@ -1,4 +1,4 @@
-package io.quorate.cli.chaos;
+package io.quorate.tools.chaos;
 
 import io.quorate.server.client.RespClient;
 import java.io.IOException;

@@ -1,7 +1,5 @@
-package io.quorate.cli;
+package io.quorate.tools.chaos;
 
-import io.quorate.cli.chaos.ChaosRun;
-import io.quorate.cli.chaos.RealSizeRun;
 import io.quorate.server.process.WorkFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +25,7 @@ import picocli.CommandLine.ParameterException;
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
-final class ChaosCommand implements Callable<Integer> {
+public final class ChaosCommand implements Callable<Integer> {
     private static final int MINUTES_MAX = 10_000;
     private static final int DATA_MEGABYTES_MAX = 100_000;
 
@@ -77,9 +75,7 @@ final class ChaosCommand implements Callable<Integer> {
                                 Duration.ofMinutes(minutes),
                                 Objects.requireNonNullElse(dataMegabytes, RealSizeRun.USUAL_DATA_MEGABYTES),
                                 drawn,
-                                Path.of(BenchCommand.launcher())
-                                        .toAbsolutePath()
-                                        .resolveSibling(""),
+                                checkout(),
                                 folder,
                                 out)
                         .run()
@@ -92,5 +88,12 @@ final class ChaosCommand implements Callable<Integer> {
         }
         out.println("WRONG, " + wrong.size() + " times; the first: " + wrong.getFirst());
         return 1;
+    }
+
+    /// The folder of the launcher, which is the root of a checkout.
+    private static Path checkout() throws IOException {
+        String launcher = System.getProperty("quorate.launcher");
+        if (launcher == null) throw new IOException("--real-size needs a checkout: run it with the script ./quorate");
+        return Path.of(launcher).toAbsolutePath().resolveSibling("");
     }
 }

@@ -1,4 +1,4 @@
-package io.quorate.cli.chaos;
+package io.quorate.tools.chaos;
 
 import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.cli.cluster.S3Server;
@@ -28,12 +28,12 @@ import java.util.stream.IntStream;
 /// Short [Fault]s take turns with [Upheaval]s. One node is affected at a time, which all tables tolerate.
 ///
 /// The first node keeps its disk, and after the first quarter its process, so that its resources can be compared.
-public final class RealSizeRun {
+final class RealSizeRun {
     /// A node's memory, of which two fifths are heap, as the launcher would have it.
     private static final int MEMORY_MEGABYTES = 400;
 
     /// The data of which each of five nodes holds three times its memory.
-    public static final int USUAL_DATA_MEGABYTES = 5 * MEMORY_MEGABYTES;
+    static final int USUAL_DATA_MEGABYTES = 5 * MEMORY_MEGABYTES;
 
     /// The flags that `dist/node-options.sh` gives a node of that size. They spare it most full collections.
     private static final List<String> SMALL_NODE = List.of(
@@ -64,7 +64,7 @@ public final class RealSizeRun {
     /// @param time that of the faults; the run goes on until each kind of [Upheaval] has ended once
     /// @param checkout the one with the job queue's scripts
     /// @param folder for the output of all processes, and for the backups
-    public RealSizeRun(Duration time, int dataMegabytes, long seed, Path checkout, Path folder, PrintWriter out) {
+    RealSizeRun(Duration time, int dataMegabytes, long seed, Path checkout, Path folder, PrintWriter out) {
         this.time = time;
         this.dataMegabytes = dataMegabytes;
         random = new SplittableRandom(seed);
@@ -75,7 +75,7 @@ public final class RealSizeRun {
 
     /// @return the failed checks; empty if all passed
     /// @throws IOException if a program is missing, or the cluster does not start
-    public List<String> run() throws IOException, InterruptedException {
+    List<String> run() throws IOException, InterruptedException {
         JobQueue.install(checkout, folder.resolve("queue"));
         try (var around = Surroundings.open(NODES + 1, 2_048 + 4 * dataMegabytes, folder);
                 var backups = S3Server.start(folder.resolve("s3"), around.ownAddress());

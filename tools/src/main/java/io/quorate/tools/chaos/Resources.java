@@ -1,4 +1,4 @@
-package io.quorate.cli.chaos;
+package io.quorate.tools.chaos;
 
 import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.cli.status.AdminPort;

@@ -1,4 +1,4 @@
-package io.quorate.cli.chaos;
+package io.quorate.tools.chaos;
 
 import java.io.IOException;
 import java.time.Duration;
