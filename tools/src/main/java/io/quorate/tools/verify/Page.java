@@ -1,5 +1,6 @@
 package io.quorate.tools.verify;
 
+import io.quorate.cli.workload.Finding;
 import io.quorate.tools.report.Figure;
 import io.quorate.verify.history.Call;
 import java.time.temporal.ChronoUnit;

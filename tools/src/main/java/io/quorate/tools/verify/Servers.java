@@ -2,7 +2,7 @@ package io.quorate.tools.verify;
 
 import io.quorate.cli.status.Access;
 import io.quorate.cli.status.ClientPort;
-import io.quorate.server.client.RespClient;
+import io.quorate.cli.workload.Endpoints;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -11,14 +11,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The servers under test, and the differences between Quorate and others.
-interface Servers {
+interface Servers extends Endpoints {
     /// Longest wait for a connection or a reply.
     int ANSWER_MILLIS = 3_000;
-
-    /// Connects to a server that takes writes.
-    ///
-    /// @param turn chooses among several
-    RespClient connect(int turn) throws IOException;
 
     /// Prepares the keys of a run.
     ///
@@ -44,9 +39,6 @@ interface Servers {
 
     /// The words with which a server answers a command from its own copy.
     String[] locally(String... command);
-
-    /// Takes an error reply, which may name another server.
-    default void refused(String error) {}
 
     /// Removes all that [#setUp] and the workloads have made. May be repeated.
     ///

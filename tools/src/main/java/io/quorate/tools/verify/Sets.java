@@ -1,6 +1,9 @@
 package io.quorate.tools.verify;
 
 import io.quorate.cli.status.ClientPort;
+import io.quorate.cli.workload.Finding;
+import io.quorate.cli.workload.Session;
+import io.quorate.cli.workload.Workload;
 import io.quorate.server.client.RespClient;
 import io.quorate.verify.history.Call;
 import io.quorate.verify.history.History;

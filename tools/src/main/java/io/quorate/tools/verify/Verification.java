@@ -1,5 +1,11 @@
 package io.quorate.tools.verify;
 
+import io.quorate.cli.workload.Changes;
+import io.quorate.cli.workload.Entries;
+import io.quorate.cli.workload.Finding;
+import io.quorate.cli.workload.Registers;
+import io.quorate.cli.workload.Session;
+import io.quorate.cli.workload.Workload;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.quorate.cli.status.Access;
 import io.quorate.cli.status.ClientPort;
+import io.quorate.cli.workload.Finding;
 import io.quorate.core.command.RedisServer;
 import io.quorate.server.QuorateCluster;
 import io.quorate.tools.Run;

@@ -1,4 +1,4 @@
-package io.quorate.tools.verify;
+package io.quorate.cli.workload;
 
 import io.quorate.verify.history.Call;
 import io.quorate.verify.history.History;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// Linearizability: clients read and write the same key. The key changes after some successes, which keeps each
 /// search short and lets a key outlast an outage. In the end all keys are read once more.
-final class Registers implements Workload {
+public final class Registers implements Workload {
     private static final int OPERATIONS_OF_A_KEY = 60;
     private static final int DRAWN = 12;
 
@@ -27,7 +27,7 @@ final class Registers implements Workload {
     private final AtomicInteger successCount = new AtomicInteger();
     private int readCount;
 
-    Registers(String prefix) {
+    public Registers(String prefix) {
         this.prefix = prefix + "register";
     }
 

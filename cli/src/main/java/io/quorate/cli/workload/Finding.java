@@ -1,4 +1,4 @@
-package io.quorate.tools.verify;
+package io.quorate.cli.workload;
 
 import io.quorate.verify.history.Call;
 import java.util.List;
@@ -8,24 +8,24 @@ import java.util.Locale;
 ///
 /// @param history the operations to draw; times are microseconds since the start
 /// @param culprits those among them that show the violation
-record Finding(
+public record Finding(
         Verdict verdict, String explanation, List<? extends Call<?, ?>> history, List<? extends Call<?, ?>> culprits) {
     /// From best to worst.
-    enum Verdict {
+    public enum Verdict {
         HOLDS,
         UNDECIDED,
         VIOLATED;
 
-        String word() {
+        public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    static Finding holds(String explanation) {
+    public static Finding holds(String explanation) {
         return new Finding(Verdict.HOLDS, explanation, List.of(), List.of());
     }
 
-    static Finding undecided(String explanation) {
+    public static Finding undecided(String explanation) {
         return new Finding(Verdict.UNDECIDED, explanation, List.of(), List.of());
     }
 }

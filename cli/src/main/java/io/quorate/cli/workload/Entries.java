@@ -1,6 +1,5 @@
-package io.quorate.tools.verify;
+package io.quorate.cli.workload;
 
-import io.quorate.tools.report.Figure;
 import io.quorate.verify.durability.Durability;
 import io.quorate.verify.durability.Loss;
 import io.quorate.verify.history.Call;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Durability: each key is written once, and all are read at the end.
-final class Entries implements Workload {
+public final class Entries implements Workload {
     private static final int KEYS_AT_ONCE = 200;
     private static final int DRAWN = 8;
 
@@ -30,7 +30,7 @@ final class Entries implements Workload {
     private final Map<String, String> found = new LinkedHashMap<>();
     private int readCount;
 
-    Entries(String prefix) {
+    public Entries(String prefix) {
         this.prefix = prefix + "entry";
     }
 
@@ -71,8 +71,8 @@ final class Entries implements Workload {
         String summary = lost.isEmpty()
                 ? ""
                 : lost.size() + " acknowledged writes are lost, from "
-                        + Figure.seconds(lost.getFirst().invoked() / 1e6) + " to "
-                        + Figure.seconds(lost.getLast().invoked() / 1e6) + " after the start\n";
+                        + seconds(lost.getFirst()) + " to "
+                        + seconds(lost.getLast()) + " after the start\n";
         List<Call<?, ?>> culprits = lost.stream().limit(DRAWN).toList();
         List<Call<?, ?>> drawn = new ArrayList<>(culprits);
         long ended = session.now();
@@ -89,6 +89,10 @@ final class Entries implements Workload {
                 summary + losses.stream().limit(DRAWN).map(Loss::toString).collect(Collectors.joining("\n")),
                 drawn,
                 culprits);
+    }
+
+    private static String seconds(Call<?, ?> call) {
+        return String.format(Locale.ROOT, "%.3f s", call.invoked() / 1e6);
     }
 
     @Override

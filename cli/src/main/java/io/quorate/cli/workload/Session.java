@@ -1,4 +1,4 @@
-package io.quorate.tools.verify;
+package io.quorate.cli.workload;
 
 import io.quorate.server.client.RespClient;
 import io.quorate.verify.history.History;
@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// A client. After any failure it connects to the next server, and it never sends a write twice.
-final class Session implements AutoCloseable {
+public final class Session implements AutoCloseable {
     /// Errors after which a request has certainly had no effect.
     private static final Set<String> REFUSALS = Set.of(
             "TRYAGAIN",
@@ -33,7 +33,7 @@ final class Session implements AutoCloseable {
             "NOPERM");
 
     /// A request has had no effect.
-    static final class NotDone extends IOException {
+    public static final class NotDone extends IOException {
         private static final long serialVersionUID = 1;
 
         NotDone(String reason) {
@@ -42,34 +42,34 @@ final class Session implements AutoCloseable {
     }
 
     /// An exchange with a server.
-    interface Exchange<R> {
+    public interface Exchange<R> {
         R run() throws IOException;
     }
 
-    private final Servers servers;
+    private final Endpoints servers;
     private final int number;
     private final LongSupplier clock;
     private int turn;
     private @Nullable RespClient client;
 
     /// @param clock microseconds since the start
-    Session(Servers servers, int number, LongSupplier clock) {
+    public Session(Endpoints servers, int number, LongSupplier clock) {
         this.servers = servers;
         this.number = number;
         this.clock = clock;
         turn = number;
     }
 
-    int number() {
+    public int number() {
         return number;
     }
 
-    long now() {
+    public long now() {
         return clock.getAsLong();
     }
 
     /// Runs an operation, and enters it into a history that other clients share.
-    <O, R> void record(History<O, R> history, String key, O operation, Exchange<R> exchange) throws IOException {
+    public <O, R> void record(History<O, R> history, String key, O operation, Exchange<R> exchange) throws IOException {
         connected();
         Invocation<O> invocation;
         synchronized (history) {
@@ -91,12 +91,12 @@ final class Session implements AutoCloseable {
     }
 
     @Nullable
-    Object ask(String... request) throws IOException {
+    public Object ask(String... request) throws IOException {
         return askAll(List.<String[]>of(request)).getFirst();
     }
 
     /// Sends a pipeline. If any reply is an error, the last one tells whether the last request had an effect.
-    List<@Nullable Object> askAll(List<String[]> requests) throws IOException {
+    public List<@Nullable Object> askAll(List<String[]> requests) throws IOException {
         RespClient its = connected();
         List<@Nullable Object> replies = new ArrayList<>();
         try {

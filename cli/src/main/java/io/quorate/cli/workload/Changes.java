@@ -1,4 +1,4 @@
-package io.quorate.tools.verify;
+package io.quorate.cli.workload;
 
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;
@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The change feed: clients write to a table, and a mirror follows its events. See [FeedCheck].
-final class Changes implements Workload {
+public final class Changes implements Workload {
     private final FeedCheck check;
 
     /// Held by the client that reads. The others go on writing.
@@ -19,7 +19,7 @@ final class Changes implements Workload {
 
     private @Nullable String violation;
 
-    Changes(String table) {
+    public Changes(String table) {
         check = new FeedCheck(table, List.of(0L), key -> HashSlot.of(KeySpan.bytes(key)));
     }
 

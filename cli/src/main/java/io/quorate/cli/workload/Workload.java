@@ -1,10 +1,10 @@
-package io.quorate.tools.verify;
+package io.quorate.cli.workload;
 
 import java.io.IOException;
 import java.util.stream.Stream;
 
 /// Operations on keys of their own, and the check of a promise. Several clients call [#step] at once.
-interface Workload {
+public interface Workload {
     /// The promise.
     String name();
 
