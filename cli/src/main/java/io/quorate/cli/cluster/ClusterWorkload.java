@@ -1,14 +1,15 @@
 package io.quorate.cli.cluster;
 
-import io.quorate.cli.cluster.Episode.Sent;
+import io.quorate.cli.workload.Endpoints;
+import io.quorate.cli.workload.Session;
+import io.quorate.cli.workload.UnexplainedException;
 import io.quorate.server.client.RespClient;
-import io.quorate.server.client.RespClient.Refused;
 import java.io.IOException;
-import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
@@ -16,16 +17,11 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
-/// Clients that read and write keys through any node that answers, and record the replies. No request is sent twice.
-/// After a broken connection or a refusal a client continues with another node.
-///
-/// All clients share some keys, to reveal wrong orders; other keys are written once, to reveal losses.
+/// Clients that run the workloads of one [Episode] after another, as fast as any node answers. No request is sent
+/// twice. After a broken connection or a refusal a client continues with another node.
 public final class ClusterWorkload implements AutoCloseable {
     private static final int CLIENTS = 6;
-    private static final int REGISTERS = 8;
-    private static final int COUNTERS = 3;
     /// Time after which a client leaves a node that does not answer.
     private static final int ANSWER_MILLIS = 1_000;
     /// Longer for the client that reads everything back, because it needs an answer from this node.
@@ -39,15 +35,6 @@ public final class ClusterWorkload implements AutoCloseable {
 
     private static final long SPARING_MILLIS = 50;
 
-    /// Errors that guarantee that the request had no effect.
-    private static final List<String> REFUSALS =
-            List.of("TRYAGAIN ", "NOQUORUM ", "CLUSTERDOWN ", "OVERLOADED ", "LOADING ", "MISCONF ");
-
-    /// True for an error that guarantees that the request had no effect.
-    public static boolean isRefusal(String error) {
-        return REFUSALS.stream().anyMatch(error::startsWith);
-    }
-
     /// Number of requests by outcome.
     ///
     /// @param answered executed as requested
@@ -57,16 +44,19 @@ public final class ClusterWorkload implements AutoCloseable {
     public record Outcomes(long answered, long refused, long uncertain, long unanswered) {}
 
     private final ClusterProcesses cluster;
-    /// Padding for the values of keys that are written once.
-    private final String ballast;
+    private final int ballastBytes;
+    private final long beganNanos = System.nanoTime();
 
     private final List<String> surprises = new ArrayList<>();
-    /// The codes of all error replies.
+    /// The codes of all refusals.
     private final Set<String> errors = new TreeSet<>();
 
     private final List<Thread> threads = new ArrayList<>();
     /// Finished episodes that are not checked yet.
     private final Deque<Episode> over = new ArrayDeque<>();
+
+    /// The episode of each step that a client is in.
+    private final List<Episode> underWay = new ArrayList<>();
 
     private final List<String> tables;
     private Episode current;
@@ -74,7 +64,6 @@ public final class ClusterWorkload implements AutoCloseable {
     private long refused;
     private long uncertain;
     private long unanswered;
-    private long written;
     private long lastAnswerNanos = System.nanoTime();
     private long silenceNanosMax;
 
@@ -88,8 +77,8 @@ public final class ClusterWorkload implements AutoCloseable {
     private ClusterWorkload(ClusterProcesses cluster, int ballastBytes, List<String> tables) {
         this.cluster = cluster;
         this.tables = tables;
-        current = new Episode("0", tables);
-        ballast = "-".repeat(ballastBytes);
+        this.ballastBytes = ballastBytes;
+        current = new Episode("0", tables, ballastBytes);
     }
 
     /// Starts clients that run until [#close].
@@ -129,7 +118,7 @@ public final class ClusterWorkload implements AutoCloseable {
     /// Switches to new keys, so that uncertain outcomes do not accumulate.
     public synchronized void use(String prefix) {
         over.add(current);
-        current = new Episode(prefix, tables);
+        current = new Episode(prefix, tables, ballastBytes);
     }
 
     /// Waits until this many more requests are answered.
@@ -153,7 +142,7 @@ public final class ClusterWorkload implements AutoCloseable {
         return new Outcomes(answered, refused, uncertain, unanswered);
     }
 
-    /// True if a client received an error with this code.
+    /// True if a client received a refusal with this code.
     synchronized boolean wasTold(String error) {
         return errors.contains(error);
     }
@@ -191,9 +180,12 @@ public final class ClusterWorkload implements AutoCloseable {
     /// @param slow is told each time that the read-back has waited for a node in vain
     public List<String> violations(Consumer<String> slow) throws InterruptedException {
         List<String> wrong = new ArrayList<>();
-        for (Episode episode : takeOver()) {
-            readBack(episode, slow);
-            wrong.addAll(episode.violations());
+        Duration patience = Duration.ofSeconds(SILENCE_SECONDS_MAX);
+        try (var reader = new Session(new ReadBack(cluster, slow), CLIENTS, this::micros, patience)) {
+            for (Episode episode : takeOver()) wrong.addAll(episode.checkAndDelete(reader));
+        } catch (IOException failure) {
+            throw new IllegalStateException(
+                    "written data cannot be read back: " + failure.getMessage() + "; " + cluster.output(), failure);
         }
         synchronized (this) {
             wrong.addAll(surprises);
@@ -207,46 +199,53 @@ public final class ClusterWorkload implements AutoCloseable {
         List<Episode> taken = List.copyOf(over);
         over.clear();
         // The clients get a reply, move to another node, or find their connection broken.
-        for (Episode episode : taken) while (episode.isUnderWay()) TimeUnit.SECONDS.timedWait(this, 1);
+        while (!Collections.disjoint(taken, underWay)) TimeUnit.SECONDS.timedWait(this, 1);
         return taken;
     }
 
-    private void readBack(Episode episode, Consumer<String> slow) throws InterruptedException {
-        long progressNanos = System.nanoTime();
-        for (int attempt = 0; ; attempt++) {
-            int before = episode.progress();
-            int node = attempt % cluster.size();
-            try (var client = new RespClient(cluster.address(node), READ_BACK_MILLIS)) {
-                episode.readAndDelete(CLIENTS, client);
-                return;
-            } catch (IOException elsewhere) {
-                if (elsewhere instanceof SocketTimeoutException) slow.accept(stall(node, episode));
-                if (episode.progress() > before) progressNanos = System.nanoTime();
-                if (System.nanoTime() - progressNanos > TimeUnit.SECONDS.toNanos(SILENCE_SECONDS_MAX)) {
-                    throw new IllegalStateException(
-                            "written data cannot be read back: " + elsewhere + "; " + cluster.output(), elsewhere);
-                }
-                TimeUnit.MILLISECONDS.sleep(AGAIN_MILLIS);
+    /// The nodes, for the client that reads everything back.
+    private record ReadBack(ClusterProcesses cluster, Consumer<String> slow) implements Endpoints {
+        @Override
+        public RespClient connect(int turn) throws IOException {
+            RespClient client = new AnyNode(cluster, READ_BACK_MILLIS).connect(turn);
+            try {
+                // In the order of a connection, deletions may run one at a time: slower than clients write new keys.
+                var _ = client.ask("CLIENT", "CAPA", "key-order");
+                return client;
+            } catch (IOException silent) {
+                client.close();
+                throw silent;
             }
         }
-    }
 
-    private static String stall(int node, Episode episode) {
-        return ClusterProcesses.name(node) + " was silent for " + READ_BACK_MILLIS / 1_000 + " s until " + Instant.now()
-                + "; the read-back is at " + episode.nextRequest();
+        @Override
+        public void silent(int turn, String request) {
+            slow.accept(ClusterProcesses.name(turn % cluster.size()) + " was silent for " + READ_BACK_MILLIS / 1_000
+                    + " s until " + Instant.now() + "; the read-back is at " + request);
+        }
     }
 
     // ---- A client ----
 
     private void run(int client, SplittableRandom random) {
-        while (!isStopping) {
-            try (var connection = new RespClient(cluster.address(random.nextInt(cluster.size())), ANSWER_MILLIS)) {
-                while (!isStopping && ask(client, connection, random)) spare();
+        try (var session = new Session(new AnyNode(cluster, ANSWER_MILLIS), client, this::micros)) {
+            while (!isStopping) {
+                Episode episode = beginStep();
+                try {
+                    episode.drawn(random).step(session);
+                    countAnswer();
+                } catch (IOException failure) {
+                    if (!countFailure(failure)) pause(AGAIN_MILLIS);
+                } finally {
+                    endStep(episode);
+                }
                 spare();
-            } catch (IOException broken) {
-                pause(AGAIN_MILLIS);
             }
         }
+    }
+
+    private long micros() {
+        return (System.nanoTime() - beganNanos) / 1_000;
     }
 
     private void spare() {
@@ -261,68 +260,38 @@ public final class ClusterWorkload implements AutoCloseable {
         }
     }
 
-    private record Request(Episode episode, Sent sent, String[] words) {}
-
-    /// @return whether the node has executed the request
-    private boolean ask(int client, RespClient connection, SplittableRandom random) throws IOException {
-        Request request = next(client, random);
-        Object reply;
-        try {
-            reply = connection.ask(request.words());
-        } catch (IOException broken) {
-            ended(request, () -> {
-                request.episode().unknown(request.sent());
-                unanswered++;
-            });
-            throw broken;
-        }
-        var isDone = new boolean[1];
-        ended(request, () -> isDone[0] = answered(request, reply));
-        return isDone[0];
+    private synchronized Episode beginStep() {
+        underWay.add(current);
+        return current;
     }
 
-    private synchronized void ended(Request request, Runnable how) {
-        how.run();
-        if (!request.episode().isUnderWay()) notifyAll();
+    private synchronized void endStep(Episode episode) {
+        underWay.remove(episode);
+        notifyAll();
     }
 
-    private synchronized Request next(int client, SplittableRandom random) {
-        Episode now = current;
-        String register = now.key("register", random.nextInt(REGISTERS));
-        return switch (random.nextInt(5)) {
-            case 0 -> {
-                String key = now.key("counter", random.nextInt(COUNTERS));
-                yield new Request(now, now.add(client, key), new String[] {"INCR", key});
-            }
-            case 1 -> write(now, client, register, "");
-            case 2 -> write(now, client, now.key("entry", written), ballast);
-            default -> new Request(now, now.read(client, register), new String[] {"GET", register});
-        };
+    private synchronized void countAnswer() {
+        long now = System.nanoTime();
+        silenceNanosMax = Math.max(silenceNanosMax, now - lastAnswerNanos);
+        lastAnswerNanos = now;
+        answered++;
     }
 
-    private Request write(Episode now, int client, String key, String more) {
-        String value = "v" + ++written + more;
-        return new Request(now, now.write(client, key, value), new String[] {"SET", key, value});
-    }
-
-    private boolean answered(Request request, @Nullable Object reply) {
-        if (request.episode().answered(request.sent(), reply)) {
-            long now = System.nanoTime();
-            silenceNanosMax = Math.max(silenceNanosMax, now - lastAnswerNanos);
-            lastAnswerNanos = now;
-            answered++;
-            notifyAll();
-            return true;
-        }
-        if (reply instanceof Refused(String why)) errors.add(why.split(" ", 2)[0]);
-        if (reply instanceof Refused(String why) && isRefusal(why)) {
-            request.episode().refused(request.sent());
+    /// @return false if the client has had no connection, and so has sent no request
+    private synchronized boolean countFailure(IOException failure) {
+        String why = String.valueOf(failure.getMessage());
+        if (failure instanceof UnexplainedException) {
+            surprises.add(why);
+        } else if (AnyNode.isRefusal(why)) {
+            errors.add(why.split(" ", 2)[0]);
             refused++;
+        } else if (failure instanceof Session.NotDone) {
             return false;
+        } else if (AnyNode.isUncertain(why)) {
+            uncertain++;
+        } else {
+            unanswered++;
         }
-        request.episode().unknown(request.sent());
-        if (reply instanceof Refused(String why) && why.startsWith("UNCERTAIN ")) uncertain++;
-        else surprises.add(String.join(" ", request.words()) + " was answered by " + reply);
-        return false;
+        return true;
     }
 }

@@ -1,8 +1,8 @@
 /// Clusters of real processes with real sockets and disks, clients that use them, and faults.
 ///
-/// Begin at [ClusterProcesses]. [ClusterWorkload] runs the clients; the keys of each [Episode] are read back, and the
-/// checkers of `verify` judge the replies. May use `server.client`, `server.config`, `server.process`, `status` and
-/// `verify`. Used by the command line, by `dev`, by `migration` and by tests.
+/// Begin at [ClusterProcesses]. [ClusterWorkload] runs the clients, with new workloads for each [Episode]. May use
+/// `server.client`, `server.config`, `server.process`, `status`, `verify` and `workload`. Used by `dev`, `migration`,
+/// `tools` and tests.
 @NullMarked
 package io.quorate.cli.cluster;
 

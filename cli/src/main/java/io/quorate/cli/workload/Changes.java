@@ -30,13 +30,10 @@ public final class Changes implements Workload {
 
     @Override
     public void step(Session session) throws IOException {
-        session.askAll(check.write(ThreadLocalRandom.current()::nextInt).stream()
-                .map(Changes::words)
-                .toList());
+        write(session);
         if (!reading.tryLock()) return;
         try {
-            if (!check.hasScanned()) check.scan((_, request) -> session.ask(words(request)));
-            else if (violation == null) check.take(session.ask(words(check.request())));
+            if (violation == null) read(session, "");
         } catch (FeedCheck.Violation broken) {
             violation = broken.getMessage();
         } catch (IOException failure) {
@@ -47,21 +44,32 @@ public final class Changes implements Workload {
         }
     }
 
-    private static String[] words(String line) {
-        return line.split(" ", -1);
+    /// The first half of a [#step], for any thread.
+    public void write(Session session) throws IOException {
+        session.askAll(check.write(ThreadLocalRandom.current()::nextInt).stream()
+                .map(line -> line.split(" ", -1))
+                .toList());
+    }
+
+    /// The second half of a [#step], for one thread at a time.
+    ///
+    /// @param options those of `CHANGES`, each after a blank
+    /// @throws FeedCheck.Violation if the events break a promise
+    public void read(Session session, String options) throws IOException {
+        if (check.hasScanned()) check.take(session.askLine(check.request() + options));
+        else check.scan((_, request) -> session.askLine(request));
     }
 
     @Override
     public Finding check(Session session) throws IOException {
         if (!check.hasScanned()) return Finding.undecided("the table could not be scanned");
         try {
-            if (violation == null) check.compare((_, request) -> session.ask(words(request)));
+            if (violation == null) check.compare((_, request) -> session.askLine(request));
         } catch (FeedCheck.Violation broken) {
             violation = broken.getMessage();
         }
-        return violation == null
-                ? Finding.holds(check.summary())
-                : new Finding(Finding.Verdict.VIOLATED, violation, List.of(), List.of());
+        if (violation != null) return new Finding(Finding.Verdict.VIOLATED, violation, List.of(), List.of());
+        return check.kinds().isEmpty() ? Finding.undecided("the feed has had no event") : Finding.holds(check.summary());
     }
 
     @Override

@@ -11,5 +11,12 @@ public interface Endpoints {
     RespClient connect(int turn) throws IOException;
 
     /// Takes an error reply, which may name another server.
-    default void refused(String error) {}
+    ///
+    /// @throws UnexplainedException if these servers must not give that reply
+    default void refused(String[] request, String error) throws UnexplainedException {}
+
+    /// Learns that a patient session has waited in vain, and will send the request again.
+    ///
+    /// @param turn that of the connection
+    default void silent(int turn, String request) {}
 }

@@ -25,13 +25,17 @@ public final class Entries implements Workload {
     private static final int DRAWN = 8;
 
     private final String prefix;
+    private final String padding;
     private final History<Register.Operation, Register.Result> history = new History<>();
     private final AtomicInteger count = new AtomicInteger();
     private final Map<String, String> found = new LinkedHashMap<>();
     private int readCount;
 
-    public Entries(String prefix) {
-        this.prefix = prefix + "entry";
+    /// @param prefix the keys, without their numbers
+    /// @param paddingBytes makes each value longer, to fill a disk
+    public Entries(String prefix, int paddingBytes) {
+        this.prefix = prefix;
+        padding = "-".repeat(paddingBytes);
     }
 
     @Override
@@ -41,9 +45,10 @@ public final class Entries implements Workload {
 
     @Override
     public void step(Session session) throws IOException {
-        String value = Integer.toString(count.getAndIncrement());
-        session.record(history, prefix + value, new Register.Write(value), () -> {
-            session.ask("SET", prefix + value, value);
+        int number = count.getAndIncrement();
+        String value = number + padding;
+        session.record(history, prefix + number, new Register.Write(value), () -> {
+            session.set(prefix + number, value);
             return new Register.Done();
         });
     }

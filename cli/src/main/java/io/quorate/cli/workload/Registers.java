@@ -1,14 +1,9 @@
 package io.quorate.cli.workload;
 
-import io.quorate.verify.history.Call;
 import io.quorate.verify.history.History;
 import io.quorate.verify.linearizability.Linearizability;
-import io.quorate.verify.linearizability.Verdict;
 import io.quorate.verify.model.Register;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -18,17 +13,20 @@ import java.util.stream.Stream;
 /// search short and lets a key outlast an outage. In the end all keys are read once more.
 public final class Registers implements Workload {
     private static final int OPERATIONS_OF_A_KEY = 60;
-    private static final int DRAWN = 12;
 
     private final String prefix;
+    private final int statesMax;
     private final History<Register.Operation, Register.Result> history = new History<>();
     private final AtomicInteger count = new AtomicInteger();
 
     private final AtomicInteger successCount = new AtomicInteger();
     private int readCount;
 
-    public Registers(String prefix) {
-        this.prefix = prefix + "register";
+    /// @param prefix the keys, without their numbers
+    /// @param statesMax the limit of the search for one key
+    public Registers(String prefix, int statesMax) {
+        this.prefix = prefix;
+        this.statesMax = statesMax;
     }
 
     @Override
@@ -44,7 +42,7 @@ public final class Registers implements Workload {
         } else {
             String value = Integer.toString(count.getAndIncrement());
             session.record(history, key, new Register.Write(value), () -> {
-                session.ask("SET", key, value);
+                session.set(key, value);
                 return new Register.Done();
             });
         }
@@ -52,30 +50,13 @@ public final class Registers implements Workload {
     }
 
     private void read(Session session, String key) throws IOException {
-        session.record(
-                history,
-                key,
-                new Register.Read(),
-                () -> new Register.Found(
-                        Optional.ofNullable(session.ask("GET", key)).map(Object::toString)));
+        session.record(history, key, new Register.Read(), () -> new Register.Found(session.get(key)));
     }
 
     @Override
     public Finding check(Session session) throws IOException {
         for (; readCount <= successCount.get() / OPERATIONS_OF_A_KEY; readCount++) read(session, prefix + readCount);
-        return switch (Linearizability.check(new Register(), history)) {
-            case Verdict.Linearizable _ -> Finding.holds("one order explains all reads and writes");
-            case Verdict.Undecided undecided -> Finding.undecided(undecided.toString());
-            case Verdict.Violation found -> {
-                List<Call<?, ?>> drawn = new ArrayList<>(found.order()
-                        .subList(
-                                Math.max(0, found.order().size() - DRAWN),
-                                found.order().size()));
-                found.left().stream().limit(DRAWN).forEach(drawn::add);
-                drawn.add(found.unexplained());
-                yield new Finding(Finding.Verdict.VIOLATED, found.toString(), drawn, List.of(found.unexplained()));
-            }
-        };
+        return Finding.of(Linearizability.check(new Register(), history, statesMax));
     }
 
     @Override

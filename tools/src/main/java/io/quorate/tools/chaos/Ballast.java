@@ -1,5 +1,6 @@
 package io.quorate.tools.chaos;
 
+import io.quorate.cli.workload.Session;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
@@ -30,16 +31,16 @@ final class Ballast {
         return Base64.getEncoder().encodeToString(bytes);
     }
 
-    void fill(AnyNode client) throws IOException {
+    void fill(Session client) throws IOException {
         for (int from = 0; from < keyCount; from += BATCH) write(client, batchFrom(from));
     }
 
-    void step(AnyNode client) throws IOException {
+    void step(Session client) throws IOException {
         check(client, random.ints(STEP_KEYS, 0, keyCount).toArray());
         write(client, random.ints(STEP_KEYS, 0, keyCount).toArray());
     }
 
-    void checkAll(AnyNode client) throws IOException {
+    void checkAll(Session client) throws IOException {
         for (int from = 0; from < keyCount; from += BATCH) check(client, batchFrom(from));
     }
 
@@ -47,14 +48,14 @@ final class Ballast {
         return IntStream.range(from, Math.min(keyCount, from + BATCH)).toArray();
     }
 
-    private static void write(AnyNode client, int[] numbers) throws IOException {
-        var _ = client.insist(IntStream.of(numbers)
+    private static void write(Session client, int[] numbers) throws IOException {
+        var _ = client.askAll(IntStream.of(numbers)
                 .mapToObj(number -> new String[] {"SET", "ballast-" + number, valueOf(number)})
                 .toList());
     }
 
-    private static void check(AnyNode client, int[] numbers) throws IOException {
-        List<@Nullable Object> values = client.insist(IntStream.of(numbers)
+    private static void check(Session client, int[] numbers) throws IOException {
+        List<@Nullable Object> values = client.askAll(IntStream.of(numbers)
                 .mapToObj(number -> new String[] {"GET", "ballast-" + number})
                 .toList());
         for (int i = 0; i < numbers.length; i++) {

@@ -1,9 +1,13 @@
 package io.quorate.tools.chaos;
 
+import io.quorate.cli.cluster.AnyNode;
 import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.cli.cluster.ClusterWorkload;
 import io.quorate.cli.status.AdminPort;
 import io.quorate.cli.status.TextTable;
+import io.quorate.cli.workload.Changes;
+import io.quorate.cli.workload.Finding;
+import io.quorate.cli.workload.Session;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,38 +31,42 @@ final class Clients implements AutoCloseable {
     /// Each write takes three more requests after the fault, and these must not fall behind on a small machine.
     private static final Duration LEDGER_PAUSE = Duration.ofMillis(500);
 
-    private interface Step {
-        void run(AnyNode client) throws IOException;
-    }
+    /// It shares the partitions of `default`, so they split under it. Its events are trimmed within the hour.
+    private static final String FEED_TABLE = "fed changes=15m";
+
+    /// A cluster with one fault at a time that refuses a request for so long hangs.
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    private static final int ANSWER_MILLIS = 15_000;
 
     private final ClusterProcesses cluster;
     private final Consumer<String> wrong;
     private final ClusterWorkload histories;
     private final List<Ledger> ledgers = Ledger.KINDS.stream().map(Ledger::new).toList();
     private final Sums sums;
-    private final Feed feed;
+    private final Changes feed = new Changes("fed");
     private final AtomicLong pageCount = new AtomicLong();
     private final Tide tide = new Tide();
     private final List<Chore> chores = new ArrayList<>();
-    private final List<AnyNode> connections = new ArrayList<>();
+    private final List<Session> connections = new ArrayList<>();
     private int episodeCount;
 
     /// Creates the tables. Each takes a search through all keys, so this is done before there are many.
-    static void createTables(AnyNode operator) throws IOException {
+    static void createTables(Session operator) throws IOException {
         List<String> tables = Stream.of(
                         LINEARIZABLE,
                         Ledger.KINDS.stream()
                                 .map(kind -> kind.table() + " " + kind.options())
                                 .toList(),
                         Sums.TABLES,
-                        List.of(Tide.TABLE, Feed.TABLE))
+                        List.of(Tide.TABLE, FEED_TABLE))
                 .flatMap(List::stream)
                 .toList();
         for (String table : tables) {
             // An attempt without a reply may have created it.
             String name = table.split(" ", 2)[0];
             try {
-                var _ = operator.insist("TABLE CREATE " + table);
+                var _ = operator.askLine("TABLE CREATE " + table);
             } catch (IOException refused) {
                 if (!String.valueOf(refused.getMessage()).contains("there is a table " + name + " already"))
                     throw refused;
@@ -77,19 +85,29 @@ final class Clients implements AutoCloseable {
                         Stream.of(""), LINEARIZABLE.stream().map(table -> table.split(" ", 2)[0] + ":"))
                 .toList();
         histories = ClusterWorkload.start(cluster, random.split(), prefixes).sparing();
-        for (Ledger ledger : ledgers) repeat(LEDGER_PAUSE, ledger::step);
+        for (Ledger ledger : ledgers) repeat(LEDGER_PAUSE, Duration.ZERO, ledger::step);
         sums = new Sums(prefixes, random.split());
-        repeat(PAUSE, sums::step);
-        repeat(PAUSE, ballast::step);
-        repeat(PAUSE, tide::step);
-        feed = new Feed(random.split());
-        repeat(PAUSE, feed::write);
-        repeat(PAUSE, feed::read);
+        repeat(PAUSE, Duration.ZERO, sums::step);
+        repeat(PAUSE, PATIENCE, ballast::step);
+        repeat(PAUSE, PATIENCE, tide::step);
+        repeat(PAUSE, Duration.ZERO, client -> client.attempt(feed::write));
+        repeat(PAUSE, PATIENCE, client -> feed.read(client, " BLOCK 1000"));
         chores.add(new Chore(Duration.ofSeconds(2), this::viewConsole, wrong));
     }
 
-    private void repeat(Duration pause, Step step) {
-        var client = new AnyNode(cluster, connections.size());
+    /// A client that repeats its requests until a fault is over.
+    ///
+    /// @param first the node to begin with
+    static Session patient(ClusterProcesses cluster, int first) {
+        return session(cluster, first, PATIENCE);
+    }
+
+    private static Session session(ClusterProcesses cluster, int first, Duration patience) {
+        return new Session(new AnyNode(cluster, ANSWER_MILLIS), first, () -> System.nanoTime() / 1_000, patience);
+    }
+
+    private void repeat(Duration pause, Duration patience, Session.Step step) {
+        Session client = session(cluster, connections.size(), patience);
         connections.add(client);
         chores.add(new Chore(pause, () -> step.run(client), wrong));
     }
@@ -126,16 +144,20 @@ final class Clients implements AutoCloseable {
     }
 
     private void check(Ledger ledger, Set<Ledger.Harm> harms) {
-        try (var client = new AnyNode(cluster, ledgers.indexOf(ledger))) {
+        try (var client = patient(cluster, ledgers.indexOf(ledger))) {
             ledger.check(client, harms);
         } catch (IOException | RuntimeException failure) {
             wrong.accept(String.valueOf(failure.getMessage()));
         }
     }
 
-    /// See [Feed#finish]; after [#close].
-    String checkFeed(AnyNode client) throws IOException {
-        return feed.finish(client);
+    /// Compares the mirror of the change feed with its table, after [#close].
+    ///
+    /// @return a sentence about what was checked
+    String checkFeed(Session client) throws IOException {
+        Finding finding = feed.check(client);
+        if (finding.verdict() != Finding.Verdict.HOLDS) throw new IOException("change feed: " + finding.explanation());
+        return finding.explanation();
     }
 
     /// The report of all checks, valid after [#close]. A check that had nothing to look at counts as failed.
@@ -156,7 +178,7 @@ final class Clients implements AutoCloseable {
     @Override
     public void close() {
         chores.forEach(Chore::close);
-        connections.forEach(AnyNode::close);
+        connections.forEach(Session::close);
         histories.close();
     }
 }

@@ -10,94 +10,13 @@ import java.util.stream.Collectors;
 
 /// A fault that is applied to some nodes of a cluster and ended after a while.
 enum Fault {
-    KILL("kill -9", Effect.ENDS, 6) {
-        @Override
-        void begin(ClusterProcesses cluster, Surroundings around, List<Integer> nodes) throws InterruptedException {
-            for (int node : nodes) cluster.kill(node);
-        }
-
-        @Override
-        void end(ClusterProcesses cluster, Surroundings around, List<Integer> nodes) throws IOException {
-            for (int node : nodes) cluster.launch(node);
-        }
-    },
-    RESTART("SIGTERM", Effect.ENDS, 2) {
-        @Override
-        void begin(ClusterProcesses cluster, Surroundings around, List<Integer> nodes)
-                throws IOException, InterruptedException {
-            for (int node : nodes) {
-                int status = cluster.stop(node);
-                if (status != 0)
-                    throw new IOException(
-                            ClusterProcesses.name(node) + " ended with status " + status + " after SIGTERM");
-            }
-        }
-
-        @Override
-        void end(ClusterProcesses cluster, Surroundings around, List<Integer> nodes) throws IOException {
-            for (int node : nodes) cluster.launch(node);
-        }
-    },
-    POWER("power cut", Effect.ENDS, 4) {
-        @Override
-        void begin(ClusterProcesses cluster, Surroundings around, List<Integer> nodes)
-                throws IOException, InterruptedException {
-            for (int node : nodes) around.disk(node).cut();
-            for (int node : nodes) cluster.kill(node);
-        }
-
-        @Override
-        void end(ClusterProcesses cluster, Surroundings around, List<Integer> nodes) throws IOException {
-            for (int node : nodes) {
-                around.disk(node).powerUp();
-                cluster.launch(node);
-            }
-        }
-    },
-    PAUSE("SIGSTOP", Effect.STOPS, 4) {
-        @Override
-        void begin(ClusterProcesses cluster, Surroundings around, List<Integer> nodes) throws IOException {
-            for (int node : nodes) cluster.pause(node);
-        }
-
-        @Override
-        void end(ClusterProcesses cluster, Surroundings around, List<Integer> nodes) throws InterruptedException {
-            for (int node : nodes) cluster.resume(node);
-        }
-    },
-    ISOLATE("cut off", Effect.CUTS, 4) {
-        @Override
-        void begin(ClusterProcesses cluster, Surroundings around, List<Integer> nodes) throws IOException {
-            for (int node : nodes) around.hosts().isolate(node);
-        }
-
-        @Override
-        void end(ClusterProcesses cluster, Surroundings around, List<Integer> nodes) throws IOException {
-            around.hosts().heal();
-        }
-    },
-    ONE_WAY("heard by nobody", Effect.CUTS, 3) {
-        @Override
-        void begin(ClusterProcesses cluster, Surroundings around, List<Integer> nodes) throws IOException {
-            loseFrom(around.hosts(), cluster.size(), nodes, 1);
-        }
-
-        @Override
-        void end(ClusterProcesses cluster, Surroundings around, List<Integer> nodes) throws IOException {
-            around.hosts().heal();
-        }
-    },
-    LOSS("a fifth of all packets lost from", Effect.CUTS, 3) {
-        @Override
-        void begin(ClusterProcesses cluster, Surroundings around, List<Integer> nodes) throws IOException {
-            loseFrom(around.hosts(), cluster.size(), nodes, LOST);
-        }
-
-        @Override
-        void end(ClusterProcesses cluster, Surroundings around, List<Integer> nodes) throws IOException {
-            around.hosts().heal();
-        }
-    };
+    KILL("kill -9", Effect.ENDS, 6),
+    RESTART("SIGTERM", Effect.ENDS, 2),
+    POWER("power cut", Effect.ENDS, 4),
+    PAUSE("SIGSTOP", Effect.STOPS, 4),
+    ISOLATE("cut off", Effect.CUTS, 4),
+    ONE_WAY("heard by nobody", Effect.CUTS, 3),
+    LOSS("a fifth of all packets lost from", Effect.CUTS, 3);
 
     /// The effect on a node's process.
     enum Effect {
@@ -145,20 +64,44 @@ enum Fault {
         return effect == Effect.CUTS || this == POWER;
     }
 
-    abstract void begin(ClusterProcesses cluster, Surroundings around, List<Integer> nodes)
-            throws IOException, InterruptedException;
+    void begin(ClusterProcesses cluster, Surroundings around, List<Integer> nodes) throws IOException {
+        // All disks fail at once: a node that lives longer must not sync any more.
+        if (this == POWER) for (int node : nodes) around.disk(node).cut();
+        for (int node : nodes) {
+            switch (this) {
+                case KILL, POWER -> cluster.kill(node);
+                case RESTART -> stop(cluster, node);
+                case PAUSE -> cluster.pause(node);
+                case ISOLATE -> around.hosts().isolate(node);
+                case ONE_WAY -> loseFrom(around.hosts(), cluster.size(), node, 1);
+                case LOSS -> loseFrom(around.hosts(), cluster.size(), node, LOST);
+            }
+        }
+    }
 
-    abstract void end(ClusterProcesses cluster, Surroundings around, List<Integer> nodes)
-            throws IOException, InterruptedException;
+    void end(ClusterProcesses cluster, Surroundings around, List<Integer> nodes) throws IOException {
+        for (int node : nodes) {
+            if (this == POWER) around.disk(node).powerUp();
+            switch (effect) {
+                case ENDS -> cluster.launch(node);
+                case STOPS -> cluster.resume(node);
+                case CUTS -> around.hosts().heal();
+            }
+        }
+    }
 
     /// The fault and its nodes, for messages.
     String of(List<Integer> nodes) {
         return text + " " + nodes.stream().map(ClusterProcesses::name).collect(Collectors.joining(" "));
     }
 
-    private static void loseFrom(Hosts hosts, int count, List<Integer> nodes, double share) throws IOException {
-        for (int from : nodes) {
-            for (int to = 0; to < count; to++) if (from != to) hosts.lose(from, to, share);
-        }
+    private static void stop(ClusterProcesses cluster, int node) throws IOException {
+        int status = cluster.stop(node);
+        if (status != 0)
+            throw new IOException(ClusterProcesses.name(node) + " ended with status " + status + " after SIGTERM");
+    }
+
+    private static void loseFrom(Hosts hosts, int count, int from, double share) throws IOException {
+        for (int to = 0; to < count; to++) if (from != to) hosts.lose(from, to, share);
     }
 }

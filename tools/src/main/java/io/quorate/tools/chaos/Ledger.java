@@ -1,6 +1,6 @@
 package io.quorate.tools.chaos;
 
-import io.quorate.server.client.RespClient;
+import io.quorate.cli.workload.Session;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,15 +48,12 @@ final class Ledger {
     }
 
     /// Writes a key; on one thread only.
-    void step(AnyNode client) throws IOException {
+    void step(Session client) throws IOException {
         String key = kind.table() + ":" + nextNumber++;
-        Object reply = client.attempt(List.<String[]>of(new String[] {"SET", key, valueOf(key)}))
-                .getFirst();
-        if (reply instanceof RespClient.Refused(String why) && !AnyNode.isPassing(reply))
-            throw new IOException("SET " + key + " is answered by " + why);
+        Session.Outcome outcome = client.attempt(_ -> client.set(key, valueOf(key)));
         synchronized (this) {
-            if ("OK".equals(reply)) acknowledged.add(key);
-            else if (AnyNode.isUncertain(reply)) uncertain.add(key);
+            if (outcome == Session.Outcome.DONE) acknowledged.add(key);
+            if (outcome == Session.Outcome.UNKNOWN) uncertain.add(key);
         }
     }
 
@@ -66,9 +63,10 @@ final class Ledger {
 
     /// Checks the keys since the last call, once the cluster is whole again.
     ///
+    /// @param client a patient one
     /// @param harms those since the last call
     /// @throws IOException with the first key that is wrong
-    void check(AnyNode client, Set<Harm> harms) throws IOException {
+    void check(Session client, Set<Harm> harms) throws IOException {
         List<String> kept;
         List<String> doubtful;
         synchronized (this) {
@@ -98,10 +96,10 @@ final class Ledger {
         deleted = kept;
     }
 
-    private static List<@Nullable Object> ask(AnyNode client, String words, List<String> keys) throws IOException {
+    private static List<@Nullable Object> ask(Session client, String words, List<String> keys) throws IOException {
         List<@Nullable Object> replies = new ArrayList<>();
         for (int from = 0; from < keys.size(); from += BATCH) {
-            replies.addAll(client.insist(keys.subList(from, Math.min(keys.size(), from + BATCH)).stream()
+            replies.addAll(client.askAll(keys.subList(from, Math.min(keys.size(), from + BATCH)).stream()
                     .map(key -> (words + " " + key).split(" ", -1))
                     .toList()));
         }

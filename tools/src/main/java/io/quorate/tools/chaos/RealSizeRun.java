@@ -5,6 +5,7 @@ import io.quorate.cli.cluster.S3Server;
 import io.quorate.cli.cluster.SystemCommand;
 import io.quorate.cli.status.ClusterReport;
 import io.quorate.cli.status.TextTable;
+import io.quorate.cli.workload.Session;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -80,7 +81,7 @@ final class RealSizeRun {
         try (var around = Surroundings.open(NODES + 1, 2_048 + 4 * dataMegabytes, folder);
                 var backups = S3Server.start(folder.resolve("s3"), around.ownAddress());
                 var cluster = start(around, backups);
-                var operator = new AnyNode(cluster, WATCHED)) {
+                var operator = Clients.patient(cluster, WATCHED)) {
             around.whyNot().ifPresent(why -> say("no network faults, no loss of power and no full disk: " + why));
             try {
                 var rounds = new Rounds(cluster, around, operator);
@@ -126,7 +127,7 @@ final class RealSizeRun {
     private final class Rounds implements Upheaval.Stage {
         private final ClusterProcesses cluster;
         private final Surroundings around;
-        private final AnyNode operator;
+        private final Session operator;
         private final Clients clients;
         private final Ballast ballast = new Ballast((long) dataMegabytes << 20, random.split());
         private final ArrayDeque<Upheaval> upheavals = new ArrayDeque<>();
@@ -136,7 +137,7 @@ final class RealSizeRun {
         private int deckCount;
         private Duration silence = Duration.ZERO;
 
-        Rounds(ClusterProcesses cluster, Surroundings around, AnyNode operator) throws IOException {
+        Rounds(ClusterProcesses cluster, Surroundings around, Session operator) throws IOException {
             this.cluster = cluster;
             this.around = around;
             this.operator = operator;
@@ -258,13 +259,13 @@ final class RealSizeRun {
         }
 
         @Override
-        public AnyNode operator() {
+        public Session operator() {
             return operator;
         }
 
         @Override
         public ClusterReport report() throws IOException {
-            String said = String.valueOf(operator.insist("NODE REPORT"));
+            String said = String.valueOf(operator.askLine("NODE REPORT"));
             return ClusterReport.ask(() -> said);
         }
 

@@ -1,6 +1,7 @@
 package io.quorate.tools.chaos;
 
-import io.quorate.server.client.RespClient;
+import io.quorate.cli.workload.Session;
+import io.quorate.cli.workload.UnexplainedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -16,13 +17,19 @@ final class Sums {
 
     private static final class Counter {
         final String key;
-        final String[] add;
+        final String add;
         long least;
         long most;
 
         Counter(String key, String add) {
             this.key = key;
-            this.add = add.split(" ", -1);
+            this.add = add;
+        }
+
+        void check(Session client) throws IOException {
+            long read = numberOf(client.ask("GET", key));
+            if (read < least || read > most)
+                throw new UnexplainedException(key + " is " + read + ", not " + least + " to " + most);
         }
     }
 
@@ -41,42 +48,39 @@ final class Sums {
         this.random = random;
     }
 
-    void step(AnyNode client) throws IOException {
+    void step(Session client) throws IOException {
+        client.attempt(this::transfer);
+        client.attempt(this::audit);
+        for (Counter counter : counters) {
+            Session.Outcome added = client.attempt(_ -> client.askLine(counter.add));
+            if (added == Session.Outcome.DONE) counter.least++;
+            if (added != Session.Outcome.NOT_DONE) counter.most++;
+            client.attempt(counter::check);
+        }
+    }
+
+    private void transfer(Session client) throws IOException {
         String amount = Integer.toString(random.nextInt(100));
-        List<@Nullable Object> transfer = client.attempt(List.of(
+        List<@Nullable Object> replies = client.askAll(List.of(
                 new String[] {"MULTI"},
                 new String[] {"DECRBY", accounts.get(random.nextInt(ACCOUNTS)), amount},
                 new String[] {"INCRBY", accounts.get(random.nextInt(ACCOUNTS)), amount},
                 new String[] {"EXEC"}));
-        if (transfer.getLast() instanceof List<?>) transferCount++;
-        else if (transfer.stream().noneMatch(AnyNode::isPassing)) throw new IOException("a transfer got " + transfer);
-        if (once(client, ("MGET " + String.join(" ", accounts)).split(" ", -1)) instanceof List<?> balances) {
-            auditCount++;
-            long total = balances.stream().mapToLong(Sums::numberOf).sum();
-            if (total != 0) throw new IOException("the bank's total is " + total + ": " + balances);
-        }
+        if (!(replies.getLast() instanceof List<?>)) throw new UnexplainedException("a transfer got " + replies);
+        transferCount++;
+    }
 
-        for (Counter counter : counters) {
-            Object added = once(client, counter.add);
-            if (!AnyNode.isPassing(added)) counter.least++;
-            if (!AnyNode.isPassing(added) || AnyNode.isUncertain(added)) counter.most++;
-            Object read = once(client, new String[] {"GET", counter.key});
-            if (!AnyNode.isPassing(read) && (numberOf(read) < counter.least || numberOf(read) > counter.most))
-                throw new IOException(counter.key + " is " + read + ", not " + counter.least + " to " + counter.most);
-        }
+    private void audit(Session client) throws IOException {
+        if (!(client.askLine("MGET " + String.join(" ", accounts)) instanceof List<?> balances)) return;
+        auditCount++;
+        long total = balances.stream().mapToLong(Sums::numberOf).sum();
+        if (total != 0) throw new UnexplainedException("the bank's total is " + total + ": " + balances);
     }
 
     /// The least number of transfers, of audits, and of the additions to one counter.
     long checkedCount() {
         long added = counters.stream().mapToLong(counter -> counter.least).min().orElseThrow();
         return Math.min(added, Math.min(transferCount, auditCount));
-    }
-
-    private static @Nullable Object once(AnyNode client, String[] request) throws IOException {
-        Object reply = client.attempt(List.<String[]>of(request)).getFirst();
-        if (reply instanceof RespClient.Refused(String why) && !AnyNode.isPassing(reply))
-            throw new IOException(AnyNode.shortly(request) + " is answered by " + why);
-        return reply;
     }
 
     private static long numberOf(@Nullable Object value) {

@@ -1,5 +1,6 @@
 package io.quorate.tools.chaos;
 
+import io.quorate.cli.workload.Session;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -28,21 +29,21 @@ final class Tide {
     private long turnedNanos = System.nanoTime();
     private final AtomicInteger turnCount = new AtomicInteger();
 
-    void step(AnyNode client) throws IOException {
+    void step(Session client) throws IOException {
         if (doneCount < KEYS) {
-            var _ = client.insist(IntStream.range(doneCount, doneCount + BATCH)
+            var _ = client.askAll(IntStream.range(doneCount, doneCount + BATCH)
                     .mapToObj(this::request)
                     .toList());
             doneCount += BATCH;
             return;
         }
 
-        int count = ((List<?>) Objects.requireNonNull(client.insist("TABLE PARTITIONS tide"))).size();
+        int count = ((List<?>) Objects.requireNonNull(client.askLine("TABLE PARTITIONS tide"))).size();
         if (isRising ? count < HIGH : count > LOW) {
             if (System.nanoTime() - turnedNanos < PATIENCE.toNanos()) return;
             throw new IOException("table tide does not " + (isRising ? "split" : "merge") + " under load");
         }
-        int keyCount = ((List<?>) Objects.requireNonNull(client.insist("RANGE tide - +"))).size();
+        int keyCount = ((List<?>) Objects.requireNonNull(client.askLine("RANGE tide - +"))).size();
         if (keyCount != (isRising ? KEYS : 0))
             throw new IOException("table tide has " + keyCount + " keys after its " + (isRising ? "splits" : "merges"));
         isRising = !isRising;

@@ -3,6 +3,7 @@ package io.quorate.tools.chaos;
 import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.cli.cluster.SystemCommand;
 import io.quorate.cli.status.ClusterReport;
+import io.quorate.cli.workload.Session;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,14 +57,14 @@ enum Upheaval {
             else cluster.launch(node);
             cluster.awaitReady(node);
             stage.await("the arrival of a node", now -> now.isMember(ClusterProcesses.name(node)));
-            var _ = stage.operator().insist("NODE ADD " + ClusterProcesses.name(node));
+            var _ = stage.operator().askLine("NODE ADD " + ClusterProcesses.name(node));
         }
     },
     LEAVE("leaves") {
         @Override
         void befall(Stage stage, int node) throws IOException, InterruptedException {
             String name = ClusterProcesses.name(node);
-            var _ = stage.operator().insist("NODE REMOVE " + name);
+            var _ = stage.operator().askLine("NODE REMOVE " + name);
             stage.await("the removal of " + name, now -> !now.isMember(name));
             stage.cluster().kill(node);
             wipe(stage.cluster().data(node));
@@ -88,7 +89,7 @@ enum Upheaval {
 
         Surroundings around();
 
-        AnyNode operator();
+        Session operator();
 
         ClusterReport report() throws IOException;
 

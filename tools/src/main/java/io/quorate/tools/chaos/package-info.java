@@ -2,8 +2,8 @@
 ///
 /// Begin at [ChaosRun], or at [RealSizeRun] for five nodes with more data than memory.
 /// [Surroundings] are the nodes' disks and network, a [Fault] is applied to nodes, [Resources] are the resource usage
-/// of a node's process. The clients and checkers are those of `cli.cluster`. May use `cli`, `core.partition`,
-/// `server` and `verify`.
+/// of a node's process. The clients and their checks are those of `cli.cluster` and `cli.workload`. May use `cli` and
+/// `server`.
 @NullMarked
 package io.quorate.tools.chaos;
 

@@ -103,7 +103,7 @@ final class RedisServers implements Servers {
     }
 
     @Override
-    public void refused(String error) {
+    public void refused(String[] request, String error) {
         String[] words = error.split(" ", -1);
         if (words.length == 3 && words[0].equals("MOVED") && words[2].matches(".+:[1-9][0-9]{0,4}"))
             moved = Servers.at(words[2], given.getFirst().access());
@@ -155,7 +155,7 @@ final class RedisServers implements Servers {
                 Object reply = client.ask(request);
                 if (!(reply instanceof RespClient.Refused(String error))) return reply;
                 if (attempt > 0 || !error.startsWith("MOVED")) throw new IOException(error);
-                refused(error);
+                refused(request, error);
             }
         }
     }

@@ -6,6 +6,7 @@ import io.quorate.cli.workload.Finding;
 import io.quorate.cli.workload.Registers;
 import io.quorate.cli.workload.Session;
 import io.quorate.cli.workload.Workload;
+import io.quorate.verify.linearizability.Linearizability;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,9 +90,9 @@ final class Verification {
             List<String> notes = new ArrayList<>(servers.setUp());
             notes.forEach(say);
             for (Workload each : List.of(
-                    new Registers(servers.prefix()),
+                    new Registers(servers.prefix() + "register", Linearizability.STATES_MAX),
                     new Transactions(servers.prefix()),
-                    new Entries(servers.prefix()),
+                    new Entries(servers.prefix() + "entry", 0),
                     new Sets(servers))) services.put(each, new Service());
             servers.feedTable().ifPresent(table -> services.put(new Changes(table), new Service()));
             say.accept(
