@@ -6,7 +6,8 @@ import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.util.List;
 
-/// The nodes of a cluster, as its clients use them in turn. Their only errors may be those that a fault explains.
+/// The nodes of a cluster, as its clients use them in turn. Their only errors may be those that a fault
+/// explains.
 public final class AnyNode implements Endpoints {
     /// Errors that guarantee that the request had no effect.
     private static final List<String> REFUSALS =

@@ -56,7 +56,9 @@ public final class ClusterProcesses implements AutoCloseable {
         final int peer;
         final int admin;
         String classPath;
-        @Nullable ChildProcess process;
+
+        @Nullable
+        ChildProcess process;
 
         Node(Site site, String classPath) throws IOException {
             this.site = site;
@@ -98,8 +100,7 @@ public final class ClusterProcesses implements AutoCloseable {
 
     /// Like [#start(int, Path, List)], with four shards in each node.
     public static ClusterProcesses startWithShards(int count, Path folder, List<String> flags) throws IOException {
-        return start(
-                local(count, folder), folder, flags, List.of("--set=shards=4"), ownClassPath());
+        return start(local(count, folder), folder, flags, List.of("--set=shards=4"), ownClassPath());
     }
 
     /// Starts a short-lived cluster on loopback in which all keys lie in one partition, and waits until it serves.
@@ -260,7 +261,8 @@ public final class ClusterProcesses implements AutoCloseable {
             words.addAll(List.of("--set=initial-partitions=64", "--set=gather=manual"));
         words.addAll(options);
         if (!words.remove(USUAL_BUFFERS)) for (String assignment : SMALL) words.add("--set=" + assignment);
-        its.process = ChildProcess.start(name(node), NodeLauncher.node(site.before(), flags, its.classPath, words), log(node));
+        its.process = ChildProcess.start(
+                name(node), NodeLauncher.node(site.before(), flags, its.classPath, words), log(node));
     }
 
     /// The file with the output of all processes of a node.

@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// Clients that run the workloads of one [Episode] after another, as fast as any node answers. No request is sent
-/// twice. After a broken connection or a refusal a client continues with another node.
+/// Clients that run the workloads of one [Episode] after another, as fast as any node answers. No request is
+/// sent twice. After a broken connection or a refusal a client continues with another node.
 public final class ClusterWorkload implements AutoCloseable {
     private static final int CLIENTS = 6;
     /// Time after which a client leaves a node that does not answer.

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /// The workloads of a while, on keys of their own.
 ///
-/// All clients share the registers and the counters, to reveal wrong orders. Entries are written once, to reveal
-/// losses.
+/// All clients share the registers and the counters, to reveal wrong orders. Entries are written once, to
+/// reveal losses.
 final class Episode {
     /// So many keys are in use at a time that each node is likely to lead one.
     private static final int REGISTERS = 8;
@@ -63,14 +63,16 @@ final class Episode {
     /// @param reader a patient session
     /// @return the violations; empty if every reply can be explained
     List<String> checkAndDelete(Session reader) throws IOException {
-        List<Workload> all = Stream.of(registers, counters, entries).flatMap(List::stream).toList();
+        List<Workload> all =
+                Stream.of(registers, counters, entries).flatMap(List::stream).toList();
         List<String> wrong = new ArrayList<>();
         for (Workload workload : all) {
             Finding finding = workload.check(reader);
             if (finding.verdict() != Finding.Verdict.HOLDS) wrong.add(finding.explanation());
         }
         Stream<String[]> deletions = all.stream().flatMap(Workload::keys).map(key -> new String[] {"DEL", key});
-        for (List<String[]> batch : deletions.gather(Gatherers.windowFixed(KEYS_AT_ONCE)).toList()) reader.askAll(batch);
+        for (List<String[]> batch :
+                deletions.gather(Gatherers.windowFixed(KEYS_AT_ONCE)).toList()) reader.askAll(batch);
         return wrong;
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.cli.cluster;
 
-import io.quorate.server.process.ChildProcess;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -13,10 +12,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The command lines that run `quorate start` as a [ChildProcess], with the same Java as this process, and the same
-/// class path unless another version is requested.
+/// The command lines that run `quorate start` as a [ChildProcess], with the same Java as this process, and the
+/// same class path unless another version is requested.
 ///
-/// The child ends when its standard input ends, so that it never outlives this process, however this process ends.
+/// The child ends when its standard input ends, so that it never outlives this process, however this process
+/// ends.
 public final class NodeLauncher {
     /// The main class by name, because this package must not depend on that of `cli`.
     private static final String MAIN = "io.quorate.cli.Main";
@@ -45,7 +45,8 @@ public final class NodeLauncher {
         return node(List.of(), flags, System.getProperty("java.class.path"), options);
     }
 
-    /// A node's memory: what QUORATE_MEMORY says, or its part of half of the machine's, but enough for its heap.
+    /// A node's memory: what QUORATE_MEMORY says, or its part of half of the machine's, but enough for its
+    /// heap.
     ///
     /// @return empty if only a heap is given: the node derives its memory from that
     private static Optional<String> memory(int nodeCount) {
@@ -80,9 +81,9 @@ public final class NodeLauncher {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    /// Several nodes share a laptop, so the young generation, which is most of an idle node's memory, has half of its
-    /// usual size. The heap grows beyond that only for large values. Flags of this process, from the launcher or
-    /// QUORATE_JAVA_OPTS, take precedence, except agents, which can run only once.
+    /// Several nodes share a laptop, so the young generation, which is most of an idle node's memory, has half
+    /// of its usual size. The heap grows beyond that only for large values. Flags of this process, from the
+    /// launcher or QUORATE_JAVA_OPTS, take precedence, except agents, which can run only once.
     private static List<String> flags() {
         String heap = Objects.requireNonNullElse(System.getenv("QUORATE_HEAP"), "768m");
         var flags =

@@ -127,7 +127,8 @@ final class DevCluster implements Control.Requests, AutoCloseable {
         all.add(token.option());
         all.addAll(options);
         startedNanos.put(place.name(), System.nanoTime());
-        var process = ChildProcess.start(place.name(), NodeLauncher.oneOf(places.size(), all), place.log(plan.folder()));
+        var process =
+                ChildProcess.start(place.name(), NodeLauncher.oneOf(places.size(), all), place.log(plan.folder()));
         processes.put(place.name(), process);
         process.whenEndedByItself(() -> tellOfEnd(place, process));
     }

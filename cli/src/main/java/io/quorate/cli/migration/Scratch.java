@@ -30,16 +30,16 @@ final class Scratch implements Closeable {
     Server startNode(OptionalInt database) throws IOException {
         var server = new Server("127.0.0.1", FreePorts.next(), database, "", "" + UUID.randomUUID(), Optional.empty());
         ProcessBuilder node = NodeLauncher.withOwnHeap(List.of(
-                        "--data=" + folder().resolve("data"),
-                        "--host=" + server.host(),
-                        "--port=" + server.port(),
-                        "--admin-port=-1",
-                        "--set=durability=buffered",
-                        // Only the limits of the target count.
-                        "--set=proto-max-bulk-len=512MiB",
-                        "--set=limits.request-bytes=2GiB",
-                        "--set=limits.arguments=16777216",
-                        "--set=requirepass-file=" + Files.writeString(folder().resolve("password"), server.password())));
+                "--data=" + folder().resolve("data"),
+                "--host=" + server.host(),
+                "--port=" + server.port(),
+                "--admin-port=-1",
+                "--set=durability=buffered",
+                // Only the limits of the target count.
+                "--set=proto-max-bulk-len=512MiB",
+                "--set=limits.request-bytes=2GiB",
+                "--set=limits.arguments=16777216",
+                "--set=requirepass-file=" + Files.writeString(folder().resolve("password"), server.password())));
         folder.start("the temporary node for the log", node).awaitReady(() -> accepts(server));
         return server;
     }

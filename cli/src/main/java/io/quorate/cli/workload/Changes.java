@@ -69,7 +69,9 @@ public final class Changes implements Workload {
             violation = broken.getMessage();
         }
         if (violation != null) return new Finding(Finding.Verdict.VIOLATED, violation, List.of(), List.of());
-        return check.kinds().isEmpty() ? Finding.undecided("the feed has had no event") : Finding.holds(check.summary());
+        return check.kinds().isEmpty()
+                ? Finding.undecided("the feed has had no event")
+                : Finding.holds(check.summary());
     }
 
     @Override

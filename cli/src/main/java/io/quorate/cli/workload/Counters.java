@@ -35,7 +35,11 @@ public final class Counters implements Workload {
 
     @Override
     public Finding check(Session session) throws IOException {
-        session.record(history, key, new Counter.Read(), () -> Long.valueOf(session.get(key).orElse("0")));
+        session.record(
+                history,
+                key,
+                new Counter.Read(),
+                () -> Long.valueOf(session.get(key).orElse("0")));
         return Finding.of(Linearizability.check(new Counter(), history, statesMax));
     }
 

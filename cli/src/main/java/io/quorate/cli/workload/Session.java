@@ -14,8 +14,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// A client. After any failure it connects to the next server. It never sends a request twice, unless it is patient.
-/// Not thread-safe.
+/// A client. After any failure it connects to the next server. It never sends a request twice, unless it is
+/// patient. Not thread-safe.
 public final class Session implements AutoCloseable {
     /// Errors after which a request has certainly had no effect.
     private static final Set<String> REFUSALS = Set.of(
@@ -78,8 +78,8 @@ public final class Session implements AutoCloseable {
         this(servers, number, clock, Duration.ZERO);
     }
 
-    /// A patient session repeats a pipeline from its first failed request on. So its requests must be safe to repeat,
-    /// and must not be transactions.
+    /// A patient session repeats a pipeline from its first failed request on. So its requests must be safe to
+    /// repeat, and must not be transactions.
     ///
     /// @param patience the longest time without progress; zero for no repetition
     public Session(Endpoints servers, int number, LongSupplier clock, Duration patience) {
@@ -199,7 +199,8 @@ public final class Session implements AutoCloseable {
             }
         }
         if (firstError == null) return;
-        boolean isCertain = reply instanceof RespClient.Refused(String last) && REFUSALS.contains(last.split(" ", 2)[0]);
+        boolean isCertain =
+                reply instanceof RespClient.Refused(String last) && REFUSALS.contains(last.split(" ", 2)[0]);
         throw isCertain ? new NotDone(firstError, null) : new IOException(firstError);
     }
 

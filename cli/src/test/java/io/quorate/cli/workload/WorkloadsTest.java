@@ -50,8 +50,10 @@ class WorkloadsTest {
 
     @Test
     void aRefusedWriteMustBeMissingAndAnUncertainOneMayBeThere() throws IOException {
-        assertThat(check(after(new Entries("e", 0), "-TRYAGAIN no leader"), "+0")).isEqualTo(Finding.Verdict.VIOLATED);
-        assertThat(check(after(new Entries("e", 0), "-UNCERTAIN no reply"), "+0")).isEqualTo(Finding.Verdict.HOLDS);
+        assertThat(check(after(new Entries("e", 0), "-TRYAGAIN no leader"), "+0"))
+                .isEqualTo(Finding.Verdict.VIOLATED);
+        assertThat(check(after(new Entries("e", 0), "-UNCERTAIN no reply"), "+0"))
+                .isEqualTo(Finding.Verdict.HOLDS);
     }
 
     @ParameterizedTest
@@ -65,7 +67,8 @@ class WorkloadsTest {
         "-TRYAGAIN no leader, +2, VIOLATED"
     })
     void aCounterHasEachAdditionOnce(String second, String read, Finding.Verdict verdict) throws IOException {
-        assertThat(check(after(new Counters("c", STATES_MAX), ":1", second), read)).isEqualTo(verdict);
+        assertThat(check(after(new Counters("c", STATES_MAX), ":1", second), read))
+                .isEqualTo(verdict);
     }
 
     @Test

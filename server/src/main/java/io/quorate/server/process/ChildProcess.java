@@ -24,9 +24,9 @@ public final class ChildProcess {
     /// Enough lines to show why the process ended.
     private static final int LAST_LINES = 20;
 
-    /// A shell command that pauses a process until the command's input ends. So when this process is killed, the
-    /// child resumes and finds that its own input has ended. Ctrl-C reaches all processes of the terminal, and must
-    /// not end the command.
+    /// A shell command that pauses a process until the command's input ends. So when this process is killed,
+    /// the child resumes and finds that its own input has ended. Ctrl-C reaches all processes of the terminal,
+    /// and must not end the command.
     private static final String PAUSE =
             "trap '' INT TERM; kill -STOP \"$0\" && echo paused && read -r _; kill -CONT \"$0\"";
 
@@ -55,7 +55,8 @@ public final class ChildProcess {
     /// @throws IOException if the program is missing
     public static ChildProcess start(String name, ProcessBuilder command, Path log) throws IOException {
         command.redirectErrorStream(command.redirectError().equals(Redirect.PIPE));
-        return new ChildProcess(name, command.redirectOutput(Redirect.appendTo(log.toFile())).start(), log);
+        return new ChildProcess(
+                name, command.redirectOutput(Redirect.appendTo(log.toFile())).start(), log);
     }
 
     /// Has the process killed when this process ends, unless that is by `kill -9`.
@@ -109,8 +110,9 @@ public final class ChildProcess {
     /// The last lines of the output, or one line with the reason why it cannot be read.
     public List<String> lastLines() {
         try {
-            List<String> lines =
-                    new String(Files.readAllBytes(log), StandardCharsets.UTF_8).lines().toList();
+            List<String> lines = new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
             return lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size());
         } catch (IOException unreadable) {
             return List.of("(its log cannot be read: " + unreadable.getMessage() + ")");

@@ -10,8 +10,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A temporary folder, and the processes that work in it. Closing it kills the processes and deletes the folder. So
-/// does the end of this process, unless that is by `kill -9`.
+/// A temporary folder, and the processes that work in it. Closing it kills the processes and deletes the
+/// folder. So does the end of this process, unless that is by `kill -9`.
 public final class WorkFolder implements Closeable {
     private final Path path;
     private final List<ChildProcess> children = new ArrayList<>();

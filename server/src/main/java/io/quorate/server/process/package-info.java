@@ -1,4 +1,5 @@
-/// Child processes for tools: the nodes and other servers that the command line, the benchmarks and the tests start.
+/// Child processes for tools: the nodes and other servers that the command line, the benchmarks and the tests
+/// start.
 ///
 /// Begin at [ChildProcess]. A [WorkFolder] is a temporary folder that ends together with its processes. May use
 /// nothing of Quorate. Used by `bench`, `cli` and `tools`.

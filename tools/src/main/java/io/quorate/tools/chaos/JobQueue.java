@@ -39,7 +39,8 @@ final class JobQueue implements AutoCloseable {
                 .directory(folder.toFile());
         builder.environment().put("NODE_ADDRESS", node.getHostString());
         builder.environment().put("REST_FILE", "rest");
-        return new JobQueue(ChildProcess.start("the job queue", builder, folder.resolve("log")).killedAtExit());
+        return new JobQueue(ChildProcess.start("the job queue", builder, folder.resolve("log"))
+                .killedAtExit());
     }
 
     /// Lets the queue finish its jobs.
