@@ -3,7 +3,7 @@ package io.quorate.cli.chaos;
 import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.cli.cluster.ClusterWorkload;
 import io.quorate.cli.status.ClusterReport;
-import io.quorate.cli.status.TextTable;
+import io.quorate.core.report.TextTable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.quorate.cli.chaos;
 import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.cli.cluster.ClusterWorkload;
 import io.quorate.cli.status.AdminPort;
-import io.quorate.cli.status.TextTable;
+import io.quorate.core.report.TextTable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.cli.cluster.S3Server;
 import io.quorate.cli.cluster.SystemCommand;
 import io.quorate.cli.status.ClusterReport;
-import io.quorate.cli.status.TextTable;
+import io.quorate.core.report.TextTable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package io.quorate.cli.status;
 
+import io.quorate.core.report.TextTable;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.quorate.cli.status;
 
+import io.quorate.core.report.TextTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

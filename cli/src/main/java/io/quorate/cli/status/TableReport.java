@@ -1,5 +1,6 @@
 package io.quorate.cli.status;
 
+import io.quorate.core.report.TextTable;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.Table;

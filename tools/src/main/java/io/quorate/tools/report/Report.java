@@ -1,6 +1,6 @@
 package io.quorate.tools.report;
 
-import io.quorate.cli.status.TextTable;
+import io.quorate.core.report.TextTable;
 import io.quorate.server.console.Json;
 import java.io.PrintWriter;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.quorate.cli.status;
+package io.quorate.core.report;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +18,14 @@ public final class TextTable {
         for (Object word : words) line.add(word.toString());
         if (line.size() != lines.getFirst().size()) throw new IllegalArgumentException("columns: " + line);
         lines.add(line);
+    }
+
+    /// The table in Markdown. Each line ends with a line break.
+    public String markdown() {
+        var text = new StringBuilder();
+        for (List<String> line : lines) text.append("| " + String.join(" | ", line) + " |\n");
+        String rule = "|" + " --- |".repeat(lines.getFirst().size()) + "\n";
+        return text.insert(text.indexOf("\n") + 1, rule).toString();
     }
 
     @Override
