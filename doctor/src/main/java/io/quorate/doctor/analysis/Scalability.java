@@ -1,5 +1,6 @@
 package io.quorate.doctor.analysis;
 
+import io.quorate.core.report.ScalabilityLaw;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,14 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// The Universal Scalability Law, fitted to runs of one job on different numbers of cores.
-///
-/// ```
-/// time(n) = time(1) * (1 + contention * (n - 1) + coherency * n * (n - 1)) / n
-/// ```
-///
-/// That is a sum of three known functions of n with factors that are not negative. They are fitted by least squares of
-/// the relative errors. Two numbers of cores determine only two factors: coherency is 0 then, as in Amdahl's law.
+/// The [ScalabilityLaw], fitted to runs of one job on different numbers of cores. Two numbers of cores
+/// determine only two factors: coherency is 0 then, as in Amdahl's law.
 ///
 /// @param runs finished runs, on at least two numbers of cores
 /// @param oneCoreMillis the fitted time on one core
@@ -26,8 +21,6 @@ public record Scalability(List<Diagnosis.Outline> runs, double oneCoreMillis, do
 
     /// Largest error of a useful fit, as a share of a run's time.
     private static final double ERROR_MAX = 0.3;
-    /// Differences below this are errors of rounding.
-    private static final double NOISE = 1e-9;
 
     /// Fits each job that has finished on several numbers of cores.
     ///
@@ -56,40 +49,11 @@ public record Scalability(List<Diagnosis.Outline> runs, double oneCoreMillis, do
     private static Optional<Scalability> fit(List<Diagnosis.Outline> runs) {
         long sizes = sizes(runs);
         if (sizes < 2) return Optional.empty();
-        Optional<Scalability> best = Optional.empty();
-        for (int[] terms : new int[][] {{0}, {0, 1}, {0, 2}, {0, 1, 2}}) {
-            if (terms[terms.length - 1] == 2 && sizes < SIZES_FOR_COHERENCY) continue;
-            double[] factors = leastSquares(runs, terms);
-            if (!(factors[0] > 0 && factors[1] >= 0 && factors[2] >= 0)) continue;
-            var fit = new Scalability(runs, factors[0], factors[1] / factors[0], factors[2] / factors[0]);
-            if (best.isEmpty() || fit.squares() < best.get().squares() - NOISE) best = Optional.of(fit);
-        }
-        return best;
-    }
-
-    /// The factors of the three functions, of which only the given ones are used.
-    private static double[] leastSquares(List<Diagnosis.Outline> runs, int[] terms) {
-        int count = terms.length;
-        var equations = new double[count][count + 1];
-        for (Diagnosis.Outline run : runs) {
-            double n = run.cores();
-            double[] values = {1 / n / run.millis(), (n - 1) / n / run.millis(), (n - 1) / run.millis()};
-            for (int i = 0; i < count; i++) {
-                for (int k = 0; k < count; k++) equations[i][k] += values[terms[i]] * values[terms[k]];
-                equations[i][count] += values[terms[i]];
-            }
-        }
-        // Gauss and Jordan. The matrix is positive definite, so no rows need to be exchanged.
-        for (int i = 0; i < count; i++) {
-            for (int row = 0; row < count; row++) {
-                if (row == i) continue;
-                double factor = equations[row][i] / equations[i][i];
-                for (int k = i; k <= count; k++) equations[row][k] -= factor * equations[i][k];
-            }
-        }
-        var factors = new double[3];
-        for (int i = 0; i < count; i++) factors[terms[i]] = equations[i][count] / equations[i][i];
-        return factors;
+        List<ScalabilityLaw.Point> points = runs.stream()
+                .map(run -> new ScalabilityLaw.Point(run.cores(), 1.0 / run.millis()))
+                .toList();
+        return ScalabilityLaw.fit(points, (int) sizes)
+                .map(law -> new Scalability(runs, 1 / law.gamma(), law.sigma(), law.kappa()));
     }
 
     private static long sizes(List<Diagnosis.Outline> runs) {
@@ -103,7 +67,7 @@ public record Scalability(List<Diagnosis.Outline> runs, double oneCoreMillis, do
 
     /// The fitted time on some cores.
     public double millisOn(long cores) {
-        return oneCoreMillis * (1 + contention * (cores - 1) + coherency * cores * (cores - 1)) / cores;
+        return oneCoreMillis / new ScalabilityLaw(1, contention, coherency).workOf(cores);
     }
 
     /// The number of cores with the shortest time; empty if more cores never cost time.
@@ -133,10 +97,6 @@ public record Scalability(List<Diagnosis.Outline> runs, double oneCoreMillis, do
     /// True if the runs were taken as one job, although their names differ.
     public boolean hasOtherNames() {
         return runs.stream().map(Scalability::jobOf).distinct().count() > 1;
-    }
-
-    private double squares() {
-        return runs.stream().mapToDouble(run -> error(run) * error(run)).sum();
     }
 
     private double error(Diagnosis.Outline run) {
