@@ -1,8 +1,9 @@
 /// Benchmarks: JMH for single parts, a load generator for clusters, and comparisons with other stores.
 ///
 /// Rooms: `load` sends requests and measures, `peer` starts servers and reads their resource usage, `figures`
-/// summarizes windows, `single` compares one node with Redis, `cluster` compares three nodes with other clusters,
-/// `aging` compares old data with new, `cores` compares numbers of shards, `large` has more data than memory.
+/// runs them and reports, `single` compares one node with Redis, `cluster` compares three nodes with other
+/// clusters, `aging` compares old data with new, `cores` compares numbers of shards, `large` has more data than
+/// memory.
 ///
 /// May use nothing of Quorate. Used by `cli`.
 @NullMarked

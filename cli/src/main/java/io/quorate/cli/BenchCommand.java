@@ -5,17 +5,16 @@ import io.quorate.bench.aging.AgingOptions;
 import io.quorate.bench.applications.ApplicationsBenchmark;
 import io.quorate.bench.applications.ApplicationsOptions;
 import io.quorate.bench.cluster.ClusterBenchmark;
-import io.quorate.bench.cluster.ClusterOptions;
 import io.quorate.bench.costs.CommandCosts;
+import io.quorate.bench.figures.Benchmark;
+import io.quorate.bench.figures.Options;
+import io.quorate.bench.figures.Runner;
 import io.quorate.bench.parts.Parts;
 import io.quorate.bench.peer.ServerCommand;
-import io.quorate.bench.single.PeerBenchmark;
 import io.quorate.bench.single.SingleNodeBenchmark;
-import io.quorate.bench.single.SingleNodeOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -109,8 +108,7 @@ final class BenchCommand implements Runnable {
         @Override
         @SuppressWarnings("SystemOut") // the table is what the command is for
         public Integer call() throws IOException {
-            if (elements < 100)
-                throw new IllegalArgumentException("--elements: " + elements + " (must be at least 100)");
+            Options.atLeast("--elements", (double) elements, 100);
             CommandCosts.run(elements, folder.create(), System.out);
             return 0;
         }
@@ -119,14 +117,10 @@ final class BenchCommand implements Runnable {
     /// `quorate bench aging`: data of constant size after many changes, compared with the same data after few.
     @Command(
             name = "aging",
-            description = {
-                "Keeps lists, sets, hashes, streams and keys at one size while it changes them, and compares aged data"
-                        + " with fresh data in alternating windows.",
-                "Status 1 if a target is missed."
-            },
-            mixinStandardHelpOptions = true,
-            sortOptions = false)
-    static final class Aging implements Callable<Integer> {
+            description =
+                    "Keeps lists, sets, hashes, streams and keys at one size while it changes them, and compares aged data"
+                            + " with fresh data in alternating windows.")
+    static final class Aging extends BenchmarkCommand {
         @Option(
                 names = "--changes",
                 paramLabel = "N",
@@ -153,7 +147,7 @@ final class BenchCommand implements Runnable {
                 names = "--only",
                 paramLabel = "TEXT",
                 split = ",",
-                description = "Only workloads whose name contains one of these, ignoring case (default: all).")
+                description = "Only these workloads: whole names, or parts of names (default: all).")
         private List<String> only = List.of();
 
         @Option(
@@ -169,67 +163,19 @@ final class BenchCommand implements Runnable {
                 description = "First of the ports for the nodes, which take four each (default: free ports).")
         private @Nullable Integer port;
 
-        @Option(names = "--markdown", description = "Print the report as a Markdown table.")
-        private boolean markdown;
-
-        @CommandLine.Mixin
-        private FolderOption folder;
-
         @Override
-        @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
-        public Integer call() throws IOException {
+        Benchmark benchmark(Runner runner) {
             var options = new AgingOptions(
-                    launcher(),
+                    runner.launcher(),
                     nodes,
                     changes,
                     measuredChanges,
                     warmUpChanges == null ? OptionalInt.empty() : OptionalInt.of(warmUpChanges),
                     only,
                     port == null ? OptionalInt.empty() : OptionalInt.of(port),
-                    markdown,
-                    folder.create());
-            return new AgingBenchmark(options).run(System.out, System.err) ? 0 : 1;
+                    runner.folder());
+            return new AgingBenchmark(runner, options);
         }
-    }
-
-    /// The options that all comparisons share.
-    static final class Windows {
-        @CommandLine.Mixin
-        private RoundsOptions length;
-
-        @Option(
-                names = "--window",
-                paramLabel = "SECONDS",
-                defaultValue = "1",
-                description = "Length of a window (default: ${DEFAULT-VALUE} s).")
-        private double windowSeconds;
-
-        @Option(
-                names = "--warm-up",
-                paramLabel = "SECONDS",
-                defaultValue = "20",
-                description = "Load on each server before the first window (default: ${DEFAULT-VALUE} s).")
-        private double warmUpSeconds;
-
-        @Option(
-                names = "--keys",
-                paramLabel = "N",
-                defaultValue = "100000",
-                description = "Number of keys that are loaded and used (default: ${DEFAULT-VALUE}).")
-        private long keys;
-
-        @Option(
-                names = "--value-bytes",
-                paramLabel = "N",
-                defaultValue = "100",
-                description = "Length of a value (default: ${DEFAULT-VALUE}).")
-        private int valueBytes;
-
-        @Option(names = "--markdown", description = "Print the report as a Markdown table.")
-        private boolean markdown;
-
-        @CommandLine.Mixin
-        private FolderOption folder;
     }
 
     /// The option that names another build.
@@ -258,21 +204,11 @@ final class BenchCommand implements Runnable {
                 "The rows `peers` put the loads of redis-benchmark on millions of keys, also in Valkey and Apache Kvrocks if"
                         + " they are on the path.",
                 "With --baseline, another build takes the place of Redis, and the target of every load is no loss.",
-                "With --only TLS,ACL it measures the throughput that TLS and the rules of a user cost.",
-                "Status 1 if a target is missed."
-            },
-            mixinStandardHelpOptions = true,
-            sortOptions = false)
-    static final class Single implements Callable<Integer> {
+                "With --only TLS,ACL it measures the throughput that TLS and the rules of a user cost."
+            })
+    static final class Single extends BenchmarkCommand {
         @CommandLine.Mixin
-        private Windows windows;
-
-        @Option(
-                names = "--only",
-                paramLabel = "TEXT",
-                split = ",",
-                description = "Only rows whose name contains one of these, ignoring case (default: all).")
-        private List<String> only = List.of();
+        private PlanOptions options;
 
         @Option(
                 names = "--resident-keys",
@@ -310,15 +246,12 @@ final class BenchCommand implements Runnable {
         private boolean pinned;
 
         @Override
-        @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
-        public Integer call() throws IOException {
-            SingleNodeOptions options = options();
-            var peers = new PeerBenchmark(options, peerKeys);
-
-            // Separate streams: the report can be redirected to a file while the progress is shown.
-            boolean isGood = new SingleNodeBenchmark(options).run(System.out, System.err);
-            if (peers.hasRows()) isGood &= peers.run(System.out, System.err);
-            return isGood ? 0 : 1;
+        Benchmark benchmark(Runner runner) {
+            ServerCommand own = quorate == null
+                    ? ServerCommand.quorate(runner.launcher())
+                    : ServerCommand.parse("quorate", quorate);
+            var setup = new SingleNodeBenchmark.Setup(own, compared(), residentKeys, peerKeys, pinned);
+            return new SingleNodeBenchmark(runner, options.plan(), setup);
         }
 
         private Optional<ServerCommand> compared() {
@@ -328,29 +261,10 @@ final class BenchCommand implements Runnable {
                         "--baseline takes the place of Redis: leave out --redis and --no-redis");
             if (script.isPresent())
                 return Optional.of(new ServerCommand(
-                        SingleNodeOptions.BASELINE,
+                        SingleNodeBenchmark.BASELINE,
                         ServerCommand.quorate(script.get()).words()));
             if (withoutRedis) return Optional.empty();
             return Optional.of(redis == null ? ServerCommand.REDIS : ServerCommand.parse("redis", redis));
-        }
-
-        private SingleNodeOptions options() throws IOException {
-            return new SingleNodeOptions(
-                    compared(),
-                    Optional.of(
-                            quorate == null
-                                    ? ServerCommand.quorate(launcher())
-                                    : ServerCommand.parse("quorate", quorate)),
-                    windows.length.rounds(),
-                    seconds(windows.windowSeconds),
-                    seconds(windows.warmUpSeconds),
-                    windows.keys,
-                    windows.valueBytes,
-                    residentKeys,
-                    only,
-                    windows.markdown,
-                    pinned,
-                    windows.folder.create());
         }
     }
 
@@ -359,21 +273,11 @@ final class BenchCommand implements Runnable {
             name = "applications",
             description = {
                 "Runs BullMQ, Sidekiq, Celery, ioredis and redis-cli on three nodes and on Redis, in turn.",
-                "Status 1 if an application sees an error or a wrong result."
-            },
-            mixinStandardHelpOptions = true,
-            sortOptions = false)
-    static final class Applications implements Callable<Integer> {
+                "The rows are bullmq, sidekiq, celery, index, multi, multi-32, mset, mget, set, pipe and start. A loss beside a baseline is shown, and does not change the status."
+            })
+    static final class Applications extends BenchmarkCommand {
         @CommandLine.Mixin
-        private Windows windows;
-
-        @Option(
-                names = "--only",
-                paramLabel = "ROW",
-                split = ",",
-                description = "Some of bullmq, sidekiq, celery, index, multi, multi-32, mset, mget, set, pipe and"
-                        + " start (default: all).")
-        private List<String> only = List.of();
+        private PlanOptions options;
 
         @Option(
                 names = "--stores",
@@ -408,50 +312,32 @@ final class BenchCommand implements Runnable {
         private long fillKeys;
 
         @Override
-        @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
-        public Integer call() throws IOException, InterruptedException {
-            var timing = new ApplicationsOptions.Timing(
-                    windows.length.rounds(),
-                    seconds(windows.windowSeconds),
-                    seconds(windows.warmUpSeconds),
-                    seconds(settleSeconds));
-            var options = new ApplicationsOptions(
-                    Path.of(launcher()).toAbsolutePath().resolveSibling("bench/applications"),
-                    launcher(),
-                    baseline.launcher(),
-                    redis,
-                    only,
-                    stores,
-                    timing,
-                    windows.keys,
-                    windows.valueBytes,
-                    fillKeys,
-                    windows.markdown,
-                    windows.folder.create());
-            return new ApplicationsBenchmark(options, System.err).run(System.out) ? 0 : 1;
+        Benchmark benchmark(Runner runner) {
+            Path scripts = Path.of(runner.launcher()).toAbsolutePath().resolveSibling("bench/applications");
+            return new ApplicationsBenchmark(
+                    runner,
+                    new ApplicationsOptions(
+                            scripts,
+                            runner.launcher(),
+                            baseline.launcher(),
+                            redis,
+                            stores,
+                            options.plan(),
+                            seconds(settleSeconds),
+                            fillKeys,
+                            runner.folder()));
         }
     }
 
     /// `quorate bench cluster`: three nodes compared with clusters of other stores.
     @Command(
             name = "cluster",
-            description = {
-                "Starts three nodes of Quorate and clusters of its peers, puts load on each in turn and prints"
-                        + " throughput, latency, processor time and their ratios.",
-                "Status 1 if a target is missed."
-            },
-            mixinStandardHelpOptions = true,
-            sortOptions = false)
-    static final class Cluster implements Callable<Integer> {
+            description =
+                    "Starts three nodes of Quorate and clusters of its peers, puts load on each in turn and prints"
+                            + " throughput, latency, processor time and their ratios.")
+    static final class Cluster extends BenchmarkCommand {
         @CommandLine.Mixin
-        private Windows windows;
-
-        @Option(
-                names = "--only",
-                paramLabel = "ROW",
-                split = ",",
-                description = "Only these rows, such as \"write 64\" or \"leaderless*\" (default: all).")
-        private List<String> only = List.of();
+        private PlanOptions options;
 
         @Option(names = "--no-peers", description = "Measure only Quorate.")
         private boolean withoutPeers;
@@ -481,35 +367,15 @@ final class BenchCommand implements Runnable {
         private int kills;
 
         @Override
-        @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
-        public Integer call() throws IOException {
-            var options = new ClusterOptions(
-                    launcher(),
-                    baseline.launcher(),
-                    nodes,
-                    idleTables,
-                    !withoutPeers,
-                    windows.length.rounds(),
-                    seconds(windows.windowSeconds),
-                    seconds(windows.warmUpSeconds),
-                    windows.keys,
-                    windows.valueBytes,
-                    only,
-                    kills,
-                    windows.markdown,
-                    windows.folder.create());
-            return new ClusterBenchmark(options).run(System.out, System.err) ? 0 : 1;
+        Benchmark benchmark(Runner runner) {
+            var setup = new ClusterBenchmark.Setup(baseline.launcher(), nodes, idleTables, !withoutPeers, kills);
+            return new ClusterBenchmark(runner, options.plan(), setup);
         }
     }
 
     static String launcher() {
         return Optional.ofNullable(System.getProperty("quorate.launcher"))
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "the launcher is unknown: run this command with the script quorate (or bench single"
-                                + " with --quorate)"));
-    }
-
-    static Duration seconds(double seconds) {
-        return Duration.ofNanos((long) (seconds * 1e9));
+                        "the launcher is unknown: run this command with the script quorate"));
     }
 }

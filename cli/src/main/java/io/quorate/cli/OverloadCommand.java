@@ -1,22 +1,16 @@
 package io.quorate.cli;
 
 import io.quorate.bench.cluster.OverloadBenchmark;
-import java.io.IOException;
-import java.util.concurrent.Callable;
+import io.quorate.bench.figures.Benchmark;
+import io.quorate.bench.figures.Runner;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `quorate bench overload`.
 @Command(
         name = "overload",
-        description = {
-            "Loads three nodes with five times what they can serve, by clients that retry at once.",
-            "Status 1 if a target is missed."
-        },
-        mixinStandardHelpOptions = true,
-        sortOptions = false)
-final class OverloadCommand implements Callable<Integer> {
+        description = "Loads three nodes with five times what they can serve, by clients that retry at once.")
+final class OverloadCommand extends BenchmarkCommand {
     @Option(
             names = "--window",
             paramLabel = "SECONDS",
@@ -31,15 +25,8 @@ final class OverloadCommand implements Callable<Integer> {
             description = "Load before the peak is measured (default: ${DEFAULT-VALUE} s).")
     private double warmUpSeconds;
 
-    @Mixin
-    private FolderOption folder;
-
     @Override
-    @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
-    public Integer call() throws IOException {
-        return new OverloadBenchmark(BenchCommand.launcher(), folder.create(), System.out)
-                        .run(BenchCommand.seconds(warmUpSeconds), BenchCommand.seconds(windowSeconds))
-                ? 0
-                : 1;
+    Benchmark benchmark(Runner runner) {
+        return new OverloadBenchmark(runner, seconds(warmUpSeconds), seconds(windowSeconds));
     }
 }

@@ -1,30 +1,24 @@
 package io.quorate.cli;
 
+import io.quorate.bench.figures.Benchmark;
+import io.quorate.bench.figures.Runner;
 import io.quorate.bench.scale.ScaleBenchmark;
 import io.quorate.bench.scale.ScaleOptions;
 import io.quorate.bench.scale.Usage;
 import io.quorate.sim.cluster.scale.LoadTrial;
 import io.quorate.sim.cluster.scale.ScaleTrial;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `quorate bench scale`.
 @Command(
         name = "scale",
-        description = {
-            "Gives each node the same load, and counts the work for a write in real and simulated clusters of several"
-                    + " sizes. Predicts their capacity.",
-            "Status 1 if a target is missed."
-        },
-        mixinStandardHelpOptions = true,
-        sortOptions = false)
-final class ScaleCommand implements Callable<Integer> {
+        description =
+                "Gives each node the same load, and counts the work for a write in real and simulated clusters of several"
+                        + " sizes. Predicts their capacity.")
+final class ScaleCommand extends BenchmarkCommand {
     @Option(
             names = "--nodes",
             paramLabel = "N",
@@ -61,22 +55,18 @@ final class ScaleCommand implements Callable<Integer> {
     @Option(names = "--window", paramLabel = "SECONDS", description = "Length of a window (default: ${DEFAULT-VALUE}).")
     private double windowSeconds = 5;
 
-    @Mixin
-    private FolderOption folder;
-
     @Override
-    @SuppressWarnings("SystemOut") // the benchmark writes to the streams of the process
-    public Integer call() throws IOException {
+    Benchmark benchmark(Runner runner) {
         var options = new ScaleOptions(
-                BenchCommand.launcher(),
+                runner.launcher(),
                 realCounts,
                 simulatedCounts,
                 rate,
                 burst,
                 warmUpWrites,
-                Duration.ofMillis(Math.round(windowSeconds * 1_000)),
-                folder.create());
-        return new ScaleBenchmark(options, new Trials(), System.out, System.err).run() ? 0 : 1;
+                seconds(windowSeconds),
+                runner.folder());
+        return new ScaleBenchmark(runner, options, new Trials());
     }
 
     private static final class Trials implements ScaleBenchmark.Simulator {

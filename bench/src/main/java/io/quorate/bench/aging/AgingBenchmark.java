@@ -1,12 +1,15 @@
 package io.quorate.bench.aging;
 
-import io.quorate.bench.figures.FigureTable;
-import io.quorate.bench.figures.Machine;
+import io.quorate.bench.figures.Aim;
+import io.quorate.bench.figures.Benchmark;
+import io.quorate.bench.figures.Reading;
+import io.quorate.bench.figures.Runner;
+import io.quorate.bench.figures.Sample;
 import io.quorate.bench.peer.Ports;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
@@ -15,7 +18,7 @@ import java.util.stream.IntStream;
 /// Short windows alternate between the two, so that a change in the machine's speed affects both alike. The totals
 /// count, with all pauses. The fresh data have nodes of their own: garbage slows a whole node, and on a shared node
 /// would hide the aging.
-public final class AgingBenchmark {
+public final class AgingBenchmark implements Benchmark {
     private static final int CHANGES_PER_ROUND = 2;
     private static final int PIPELINE_ROUNDS = 100;
     /// Rounds in a pipeline that is not measured. Fewer syncs shorten the run.
@@ -27,29 +30,41 @@ public final class AgingBenchmark {
     /// Time in which an idle node compacts what `FLUSHALL` has left. Dead keys would slow down the fresh side.
     private static final Duration SETTLING = Duration.ofSeconds(4);
 
+    private static final String FRESH = "quorate, fresh";
+
+    /// Most time of a round on aged data, as a multiple of that on fresh data.
+    private static final Aim SLOWER = Aim.atMost(1.5).times(FRESH);
+
+    /// Ten thousand rounds a second.
+    private static final Aim TOP_500_MICROS = Aim.atMost(100);
+
+    private final Runner runner;
     private final AgingOptions options;
     private final Side fresh = new Side();
     private final Side aged = new Side();
 
-    public AgingBenchmark(AgingOptions options) {
+    public AgingBenchmark(Runner runner, AgingOptions options) {
+        this.runner = runner;
         this.options = options;
     }
 
-    /// Starts the nodes, measures, prints the report and stops the nodes.
-    ///
-    /// @return true if all aims are met
     /// @throws IOException if a node does not start, refuses a request, or holds data of another size in the end
-    public boolean run(PrintStream report, PrintStream progress) throws IOException {
+    @Override
+    public void run() throws IOException {
+        runner.note("Nodes on each side: " + options.nodes() + ". Changes before the first window: "
+                + AgingOptions.YOUNG_CHANGES + " of fresh data, " + options.changes() + " of aged data.");
+        runner.note("Measured changes on each side: " + options.measuredChanges() + ", in alternating windows of "
+                + AgingOptions.WINDOW_CHANGES + ". An operation is a round, which adds an element and removes one.");
         try (fresh;
                 aged) {
             start();
-            progress.println("warming up");
+            runner.progress("warming up");
             for (Churn churn : options.workloads()) {
                 // The sides take turns, so that one compiles its code while the other works.
                 warmUp(fresh, churn);
                 warmUp(aged, churn);
             }
-            return measure(report, progress);
+            for (Churn churn : options.workloads()) compare(churn, age(churn));
         }
     }
 
@@ -70,26 +85,6 @@ public final class AgingBenchmark {
         side.call("FLUSHALL");
     }
 
-    private boolean measure(PrintStream report, PrintStream progress) throws IOException {
-        var table = new FigureTable(AgingRow.HEADER.toArray(String[]::new));
-        boolean isMet = true;
-        for (Churn churn : options.workloads()) {
-            AgingRow row = compare(churn, age(churn));
-            progress.println(String.join("  ", row.cells()));
-            table.add(row.cells());
-            isMet &= row.meetsAim();
-        }
-        report.println(Machine.describe(Runtime.getRuntime().availableProcessors(), options.folder()));
-        report.println("Nodes on each side: " + options.nodes() + ". Changes before the first window: "
-                + AgingOptions.YOUNG_CHANGES + " of fresh data, " + options.changes() + " of aged data.");
-        report.println("Measured changes on each side: " + options.measuredChanges() + ", in alternating windows of "
-                + AgingOptions.WINDOW_CHANGES + ". A round adds an element and removes one.");
-        report.println("Rates are rounds a second; CPU is microseconds of a side's nodes for a round.");
-        report.println();
-        report.println(options.markdown() ? table.markdown() : table.text());
-        return isMet;
-    }
-
     /// Empties both sides, and ages the data of one.
     private Churn.Run age(Churn churn) throws IOException {
         fresh.call("FLUSHALL");
@@ -103,7 +98,7 @@ public final class AgingBenchmark {
         return run;
     }
 
-    private AgingRow compare(Churn churn, Churn.Run old) throws IOException {
+    private void compare(Churn churn, Churn.Run old) throws IOException {
         int windows = options.measuredChanges() / AgingOptions.WINDOW_CHANGES;
         int windowsPerKey = FRESH_CHANGES / AgingOptions.WINDOW_CHANGES;
         if (churn.isOfKeys()) windowsPerKey = Math.max(windowsPerKey, Math.ceilDiv(windows, DATABASES));
@@ -129,10 +124,18 @@ public final class AgingBenchmark {
         double rounds = (double) windows * AgingOptions.WINDOW_CHANGES / CHANGES_PER_ROUND;
         // Processor time includes the work between windows, and so the rounds that prepare fresh data.
         double preparing = (double) keys * (churn.size() + AgingOptions.YOUNG_CHANGES) / CHANGES_PER_ROUND;
-        return new AgingRow(
+        judge(
+                runner,
                 churn.name(),
-                new AgingRow.Total(rounds * 1e9 / freshNanos, freshCpu.toNanos() / 1e3 / (rounds + preparing)),
-                new AgingRow.Total(rounds * 1e9 / agedNanos, agedCpu.toNanos() / 1e3 / rounds));
+                Sample.of(agedNanos / 1e3 / rounds, agedCpu.toNanos() / 1e3 / rounds, Map.of()),
+                Sample.of(freshNanos / 1e3 / rounds, freshCpu.toNanos() / 1e3 / (rounds + preparing), Map.of()));
+    }
+
+    /// Adds a row. The values of the samples are the microseconds of a round.
+    static void judge(Runner runner, String row, Sample old, Sample young) {
+        Aim[] aims = row.equals(Churn.TOP_500) ? new Aim[] {SLOWER, TOP_500_MICROS} : new Aim[] {SLOWER};
+        runner.add(new Reading(row, "quorate, aged", "us", List.of(old)), aims);
+        runner.add(new Reading(row, FRESH, "us", List.of(young)));
     }
 
     /// Fills a new key, and changes its elements.

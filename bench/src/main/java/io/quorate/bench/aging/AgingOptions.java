@@ -1,8 +1,8 @@
 package io.quorate.bench.aging;
 
+import io.quorate.bench.figures.Options;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalInt;
 
 /// The options of [AgingBenchmark].
@@ -13,7 +13,7 @@ import java.util.OptionalInt;
 /// @param measuredChanges changes in all windows of a side, rounded down to whole windows; at least 1,000
 /// @param warmUpChanges changes of each workload before any is measured, so that the nodes have compiled their code;
 ///     empty for a million, divided among the workloads
-/// @param only workloads whose name contains one of these, ignoring case; empty for all
+/// @param only the workloads to measure; see [Options#select]
 /// @param firstPort the first of four ports for each node of both sides; empty for free ones
 /// @param folder folder of the nodes' data; decides which disk is measured
 public record AgingOptions(
@@ -24,7 +24,7 @@ public record AgingOptions(
         OptionalInt warmUpChanges,
         List<String> only,
         OptionalInt firstPort,
-        boolean markdown,
+
         Path folder) {
     /// Changes of fresh data before their first window.
     static final int YOUNG_CHANGES = 1_000;
@@ -43,25 +43,12 @@ public record AgingOptions(
     /// @throws IllegalArgumentException if a number is out of its range, or a text of `only` names no workload
     public AgingOptions {
         only = List.copyOf(only);
-        requireWithin("--nodes", nodes, 1, NODES_MAX);
-        requireAtLeast("--window", measuredChanges, WINDOW_CHANGES);
-        requireAtLeast("--changes", changes, YOUNG_CHANGES);
-        requireAtLeast("--warm-up", warmUpChanges.orElse(0), 0);
-        requireWithin("--port", firstPort.orElse(1), 1, PORT_MAX + 1 - SIDES * nodes * PORTS_PER_NODE);
-        for (String text : only) {
-            if (Churn.ALL.stream().anyMatch(churn -> isNamed(churn, text))) continue;
-            throw new IllegalArgumentException("--only: no workload has '" + text + "' in its name; there are: "
-                    + String.join("; ", Churn.ALL.stream().map(Churn::name).toList()));
-        }
-    }
-
-    private static void requireAtLeast(String option, long value, long min) {
-        if (value < min) throw new IllegalArgumentException(option + ": " + value + " (must be at least " + min + ")");
-    }
-
-    private static void requireWithin(String option, int value, int min, int max) {
-        if (value >= min && value <= max) return;
-        throw new IllegalArgumentException(option + ": " + value + " (must be from " + min + " to " + max + ")");
+        Options.within("--nodes", nodes, 1, NODES_MAX);
+        Options.atLeast("--window", measuredChanges, WINDOW_CHANGES);
+        Options.atLeast("--changes", (double) changes, YOUNG_CHANGES);
+        Options.atLeast("--warm-up", warmUpChanges.orElse(0), 0);
+        Options.within("--port", firstPort.orElse(1), 1, PORT_MAX + 1 - SIDES * nodes * PORTS_PER_NODE);
+        var _ = Options.select("--only", only, Churn.ALL, Churn::name);
     }
 
     int warmUpChangesOfEach() {
@@ -73,12 +60,6 @@ public record AgingOptions(
     }
 
     List<Churn> workloads() {
-        return Churn.ALL.stream()
-                .filter(churn -> only.isEmpty() || only.stream().anyMatch(text -> isNamed(churn, text)))
-                .toList();
-    }
-
-    private static boolean isNamed(Churn churn, String text) {
-        return churn.name().toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT));
+        return Options.select("--only", only, Churn.ALL, Churn::name);
     }
 }

@@ -44,7 +44,7 @@ final class Application implements AutoCloseable {
     Application(ApplicationRow row, int port, ApplicationsOptions options) throws IOException {
         List<String> command = new ArrayList<>(Programs.command(row));
         command.add(Names.of(row));
-        LongStream.of(port, CALLERS, options.keys(), options.valueBytes())
+        LongStream.of(port, CALLERS, options.plan().keys(), options.plan().valueBytes())
                 .mapToObj(Long::toString)
                 .forEach(command::add);
         process = new ProcessBuilder(command)

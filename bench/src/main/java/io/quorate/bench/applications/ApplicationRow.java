@@ -21,8 +21,9 @@ enum ApplicationRow {
         this.title = title;
     }
 
+    /// The name in tables.
     String title() {
-        return title;
+        return Names.of(this) + ": " + title;
     }
 
     /// True if all callers use some of the same keys, which a cluster can gather.

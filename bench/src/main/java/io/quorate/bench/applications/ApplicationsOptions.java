@@ -1,7 +1,8 @@
 package io.quorate.bench.applications;
 
-import io.quorate.bench.figures.Rounds;
-import java.nio.file.Files;
+import io.quorate.bench.figures.Options;
+import io.quorate.bench.figures.Plan;
+import io.quorate.bench.figures.Sample;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,9 +14,9 @@ import java.util.Optional;
 /// @param launcher path of the script `quorate`
 /// @param baseline path of the script of another build
 /// @param redis the program `redis-server`
-/// @param only names of rows; empty for all
 /// @param stores names of stores; empty for the default cluster, one partition of the baseline, and Redis
-/// @param keys number of keys that a row draws from
+/// @param plan its warm-up is run once for the rows that share keys, and once for the others
+/// @param settle time that a cluster gets to adapt to a load
 /// @param fillKeys number of other keys that the default cluster gets at the end; 0 for none
 /// @param folder folder of the stores' data
 public record ApplicationsOptions(
@@ -23,42 +24,26 @@ public record ApplicationsOptions(
         String launcher,
         Optional<String> baseline,
         String redis,
-        List<String> only,
+
         List<String> stores,
-        Timing timing,
-        long keys,
-        int valueBytes,
+        Plan plan,
+        Duration settle,
         long fillKeys,
-        boolean markdown,
+
         Path folder) {
-    /// The durations of the loads.
-    ///
-    /// @param rounds how long each row is measured
-    /// @param warmUp load before the first window: once for the rows that share keys, and once for the others
-    /// @param settle time that a cluster gets to adapt to a load
-    public record Timing(Rounds rounds, Duration window, Duration warmUp, Duration settle) {
-        public Timing {
-            require(window.isPositive() && settle.isPositive(), "--window and --settle must be positive");
-            require(!warmUp.isNegative(), "--warm-up must not be negative");
-        }
-    }
 
     public ApplicationsOptions {
-        only = List.copyOf(only);
+
         stores = List.copyOf(stores);
-        require(keys >= 1 && valueBytes >= 1, "--keys and --value-bytes must be at least 1");
-        require(fillKeys >= 0, "--fill must not be negative");
-        baseline.map(Path::of)
-                .ifPresent(script -> require(
-                        Files.isRegularFile(script) && Files.isExecutable(script),
-                        "--baseline: " + script + " (must be the script quorate of a build)"));
+        Options.atLeast("--settle", Sample.seconds(settle), 0.001);
+        Options.atLeast("--value-bytes", plan.valueBytes(), 1);
+        Options.atLeast("--fill", (double) fillKeys, 0);
+        baseline.ifPresent(Options::baseline);
     }
 
     List<ApplicationRow> rows() {
-        List<ApplicationRow> rows = only.isEmpty()
-                ? List.of(ApplicationRow.values())
-                : Names.select("--only", only, ApplicationRow.values());
-        require(
+        List<ApplicationRow> rows = Names.select("--only", plan.only(), ApplicationRow.values());
+        Options.require(
                 fillKeys == 0 || rows.getFirst().sharesKeys(),
                 "--fill needs a queue or the index, such as --only bullmq");
         return rows;
@@ -70,14 +55,10 @@ public record ApplicationsOptions(
                     ? List.of(Layout.DEFAULT, Layout.BASELINE_ONE, Layout.REDIS)
                     : List.of(Layout.DEFAULT, Layout.REDIS);
         List<Layout> layouts = Names.select("--stores", stores, Layout.values());
-        require(
+        Options.require(
                 baseline.isPresent() || layouts.stream().noneMatch(Layout::isBaseline),
                 "--stores: baseline-one and baseline-spread need --baseline");
-        require(fillKeys == 0 || layouts.contains(Layout.DEFAULT), "--fill needs the store default");
+        Options.require(fillKeys == 0 || layouts.contains(Layout.DEFAULT), "--fill needs the store default");
         return layouts;
-    }
-
-    private static void require(boolean holds, String message) {
-        if (!holds) throw new IllegalArgumentException(message);
     }
 }

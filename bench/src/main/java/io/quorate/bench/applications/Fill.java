@@ -1,18 +1,17 @@
 package io.quorate.bench.applications;
 
 import io.quorate.bench.cluster.LocalCluster;
-import io.quorate.bench.figures.FigureTable;
 import io.quorate.bench.figures.Figures;
+import io.quorate.bench.figures.Reading;
+import io.quorate.bench.figures.Runner;
 import io.quorate.bench.figures.Sample;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -27,14 +26,8 @@ final class Fill {
     private Fill() {}
 
     /// Writes the keys, and goes on until nothing has moved for a quarter of the time to settle.
-    ///
-    /// @param table receives a row for each phase: its name, its seconds, and the rate
-    static void measure(
-            Application application,
-            Deployment store,
-            ApplicationsOptions options,
-            FigureTable table,
-            PrintStream progress)
+    /// Each phase becomes a row.
+    static void measure(Application application, Deployment store, ApplicationsOptions options, Runner runner)
             throws IOException, InterruptedException {
         LocalCluster cluster = store.cluster().orElseThrow();
         var writer = new FutureTask<>(() -> write(store.entry().address(), options));
@@ -43,22 +36,19 @@ final class Fill {
         double calmSeconds = 0;
         boolean wasMoving = false;
         try {
-            while (calmSeconds < Sample.seconds(options.timing().settle()) / 4) {
+            while (calmSeconds < Sample.seconds(options.settle()) / 4) {
                 boolean isFilling = !writer.isDone();
                 if (!isFilling && System.nanoTime() - writer.get() > MOVES_MAX.toNanos() && wasMoving)
                     throw new IOException("the moves did not end within " + MOVES_MAX.toMinutes() + " minutes");
-                Application.Work work = application.run(options.timing().window());
+                Application.Work work = application.run(options.plan().window());
                 boolean isMoving = cluster.isMoving();
                 List<LocalCluster.Part> parts = cluster.parts(Deployment.TABLE);
                 String phase = (isFilling ? "filling, " : "filled, ")
                         + (isMoving || wasMoving ? "during moves" : "partitions: " + parts.size());
                 phases.merge(phase, work, Application.Work::plus);
-                progress.printf(
-                        Locale.ROOT,
-                        "%s, %,d keys: %s/s%n",
-                        phase,
-                        parts.stream().mapToLong(LocalCluster.Part::keyCount).sum(),
-                        Figures.rate(work.rate()));
+                long keyCount =
+                        parts.stream().mapToLong(LocalCluster.Part::keyCount).sum();
+                runner.progress(phase + ", " + keyCount + " keys: " + Figures.rate(work.rate()) + "/s");
                 calmSeconds = isFilling || isMoving ? 0 : calmSeconds + work.seconds();
                 wasMoving = isMoving;
             }
@@ -67,13 +57,13 @@ final class Fill {
         } finally {
             writer.cancel(true);
             phases.forEach((phase, work) ->
-                    table.add(List.of(phase, Figures.figure("%.0f", work.seconds()), Figures.rate(work.rate()))));
+                    runner.add(phase + Figures.figure(" (%.0f s)", work.seconds()), work.rate(), Reading.RATE));
         }
     }
 
     /// Writes the keys, and returns the time of the last reply, by [System#nanoTime].
     private static long write(InetSocketAddress node, ApplicationsOptions options) throws IOException {
-        String value = "v".repeat(options.valueBytes());
+        String value = "v".repeat(options.plan().valueBytes());
         try (var client = new RespClient(node, ANSWER_MILLIS)) {
             for (long first = 0; first < options.fillKeys() && !Thread.interrupted(); first += KEYS_A_REQUEST) {
                 List<String> words = new ArrayList<>(List.of("MSET"));

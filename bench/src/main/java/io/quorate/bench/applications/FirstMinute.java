@@ -1,33 +1,31 @@
 package io.quorate.bench.applications;
 
 import io.quorate.bench.figures.Figures;
+import io.quorate.bench.figures.Reading;
+import io.quorate.bench.figures.Runner;
 import io.quorate.bench.figures.Sample;
 import io.quorate.bench.peer.CpuTime;
 import io.quorate.bench.peer.Durability;
 import io.quorate.bench.peer.ServerCommand;
 import io.quorate.bench.peer.ServerProcess;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /// The start of `quorate dev`, its warm-up under `SET`, and its cost at rest.
-///
-/// @param servesSeconds from the command to its greeting
-/// @param halfSeconds from the greeting to the end of the first second with half the final rate
-/// @param finalRate requests a second in the last fifth of the load
-/// @param idleCores processor time of the three nodes after the load
-record FirstMinute(double servesSeconds, double halfSeconds, double finalRate, double idleCores) {
+final class FirstMinute {
     /// Apart from the usual ports of `dev`, so that a user's own cluster may run.
     private static final int PORT = 25_701;
     private static final Duration STEP = Duration.ofSeconds(1);
 
-    static FirstMinute measure(String launcher, ApplicationsOptions options, PrintStream progress)
+    private FirstMinute() {}
+
+    /// @param store the name of the build in tables
+    static void measure(String store, String launcher, ApplicationsOptions options, Runner runner)
             throws IOException, InterruptedException {
         var command = new ServerCommand("dev", List.of(launcher, "dev", "--port", "{port}", "--data", "{data}"));
-        Duration settle = options.timing().settle();
+        Duration settle = options.settle();
         long began = System.nanoTime();
         try (var dev = ServerProcess.launch(command, Durability.FSYNC, options.folder(), PORT)) {
             dev.awaitReady(_ -> dev.logTail().contains("Ctrl-C"));
@@ -40,11 +38,16 @@ record FirstMinute(double servesSeconds, double halfSeconds, double finalRate, d
                     ends.add(secondsSince(began) - serves);
                 } while (ends.getLast() < Sample.seconds(settle));
             }
-            progress.println(
+            runner.progress(
                     "SET in each second: " + rates.stream().map(Figures::rate).toList());
             double last = Figures.median(rates.subList(rates.size() * 4 / 5, rates.size()));
             int slow = (int) rates.stream().takeWhile(rate -> rate < last / 2).count();
-            return new FirstMinute(serves, ends.get(slow), last, idleCores(dev, settle.dividedBy(4)));
+            runner.add(Reading.of("start: until dev greets", store, "s", List.of(serves)));
+            runner.add(Reading.of("start: SET in the last fifth of the load", store, Reading.RATE, List.of(last)));
+            runner.add(
+                    Reading.of("start: from the greeting to half of that rate", store, "s", List.of(ends.get(slow))));
+            double idle = 100 * idleCores(dev, settle.dividedBy(4));
+            runner.add(Reading.of("start: three idle nodes", store, "% of a core", List.of(idle)));
         }
     }
 
@@ -63,15 +66,5 @@ record FirstMinute(double servesSeconds, double halfSeconds, double finalRate, d
 
     private static double secondsSince(long nanos) {
         return (System.nanoTime() - nanos) / 1e9;
-    }
-
-    String text() {
-        return String.format(
-                Locale.ROOT,
-                "serves after %.1f s; half of %s SET/s %.1f s later; three idle nodes take %.1f %% of a core",
-                servesSeconds,
-                Figures.rate(finalRate),
-                halfSeconds,
-                idleCores * 100);
     }
 }

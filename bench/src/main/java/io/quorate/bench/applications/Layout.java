@@ -1,5 +1,6 @@
 package io.quorate.bench.applications;
 
+import io.quorate.bench.figures.Reading;
 import io.quorate.bench.peer.ServerCommand;
 import java.util.List;
 
@@ -11,6 +12,11 @@ enum Layout {
     BASELINE_SPREAD,
     BASELINE_ONE,
     REDIS;
+
+    /// The name in tables. The default cluster stands for Quorate.
+    String title() {
+        return this == DEFAULT ? Reading.QUORATE : Names.of(this);
+    }
 
     boolean isBaseline() {
         return this == BASELINE_SPREAD || this == BASELINE_ONE;

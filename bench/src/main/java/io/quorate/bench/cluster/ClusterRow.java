@@ -1,15 +1,13 @@
 package io.quorate.bench.cluster;
 
-import static io.quorate.bench.cluster.Contender.QUORATE;
-
 import io.quorate.bench.cluster.Load.Operation;
 import io.quorate.bench.figures.Aim;
+import io.quorate.bench.figures.Plan;
+import io.quorate.bench.figures.Runner;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A measurement and the stores to compare in it. [ClusterRows] lists all.
 sealed interface ClusterRow {
@@ -17,56 +15,52 @@ sealed interface ClusterRow {
     String name();
 
     /// The stores to measure, Quorate first.
-    Set<Contender> contenders();
-
-    /// The same row with the target of being as fast as another build, within the noise.
-    default ClusterRow besideBaseline() {
-        return this;
-    }
+    List<Contender> contenders();
 
     /// A load, and the targets for Quorate under it.
     ///
     /// @param aims targets, which also name the peers to measure
-    record Loaded(String name, Load load, List<Aim<Contender>> aims) implements ClusterRow {
+    record Loaded(String name, Load load, List<Aim> aims) implements ClusterRow {
         @Override
-        public Set<Contender> contenders() {
-            Set<Contender> all = new LinkedHashSet<>(List.of(QUORATE));
-            for (Aim<Contender> aim : aims) aim.peer().ifPresent(all::add);
-            return all;
+        public List<Contender> contenders() {
+            return Stream.of(Contender.values())
+                    .filter(each -> each == Contender.QUORATE
+                            || aims.stream().anyMatch(aim -> aim.peer().equals(Optional.of(each.title()))))
+                    .toList();
         }
 
-        @Override
-        public Loaded besideBaseline() {
-            List<Aim<Contender>> all = new ArrayList<>(aims);
-            all.add(Aim.noLoss(Contender.BASELINE));
-            return new Loaded(name, load, all);
-        }
-    }
-
-    /// A measurement other than speed.
-    record Observed(String name, Observation observation, List<Contender> stores) implements ClusterRow {
-        @Override
-        public Set<Contender> contenders() {
-            return new LinkedHashSet<>(stores);
+        /// The same row with the target of being as fast as another build, within the noise.
+        Loaded besideBaseline() {
+            return new Loaded(
+                    name,
+                    load,
+                    Stream.concat(Stream.of(Aim.noLoss(Contender.BASELINE.title())), aims.stream())
+                            .toList());
         }
     }
 
-    /// Starts clusters of Quorate, and measures them. No other store runs meanwhile.
-    interface Experiment {
-        List<Figure> measure(ClusterOptions options, Settings settings, PrintStream progress) throws IOException;
+    /// A measurement other than speed, of one store after the other. No other store runs meanwhile.
+    record Observed(String name, Observer observer, List<Contender> contenders) implements ClusterRow {}
+
+    interface Observer {
+        void measure(Observation of) throws IOException;
     }
 
-    /// A measurement with clusters of its own.
+    /// A measurement that starts clusters of Quorate itself. No other store runs meanwhile.
     record Alone(String name, Experiment experiment) implements ClusterRow {
         @Override
-        public Set<Contender> contenders() {
-            return Set.of(QUORATE);
+        public List<Contender> contenders() {
+            return List.of(Contender.QUORATE);
         }
     }
 
-    /// True if a store is driven through a Java client.
+    interface Experiment {
+        void measure(Runner runner, Plan plan, Settings settings) throws IOException;
+    }
+
+    /// True if Quorate is driven through a Java client.
     default boolean needsJavaClients() {
-        return this instanceof Loaded(String _, Load load, List<Aim<Contender>> _)
+        return this instanceof Loaded(String _, Load load, List<Aim> _)
                 && (load.operation() == Operation.BUFFERED_WRITE_FROM_JAVA || load.operation() == Operation.LOCK);
     }
 }

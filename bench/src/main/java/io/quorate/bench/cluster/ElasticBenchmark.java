@@ -2,10 +2,16 @@ package io.quorate.bench.cluster;
 
 import static io.quorate.bench.figures.Figures.median;
 
-import io.quorate.bench.figures.Estimate;
+import io.quorate.bench.figures.Aim;
+import io.quorate.bench.figures.Benchmark;
+import io.quorate.bench.figures.Calm;
+import io.quorate.bench.figures.Figures;
 import io.quorate.bench.figures.Gauge;
-import io.quorate.bench.figures.Machine;
-import io.quorate.bench.figures.Rounds;
+import io.quorate.bench.figures.Options;
+import io.quorate.bench.figures.Plan;
+import io.quorate.bench.figures.Reading;
+import io.quorate.bench.figures.Runner;
+import io.quorate.bench.figures.Sample;
 import io.quorate.bench.load.Argument;
 import io.quorate.bench.load.ExpectedReply;
 import io.quorate.bench.load.KeySpace;
@@ -16,14 +22,14 @@ import io.quorate.bench.load.Request;
 import io.quorate.bench.load.Workload;
 import io.quorate.bench.peer.ServerProcess;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -33,7 +39,8 @@ import java.util.stream.Stream;
 
 /// Measures range tables and the remedies for skew, and what clients notice of splits, merges, `TABLE ALTER` and nodes
 /// that come and go.
-public final class ElasticBenchmark {
+public final class ElasticBenchmark implements Benchmark {
+    private static final int KEYS_MIN = 10_000;
     private static final int CONNECTIONS = 48;
     private static final int FILL_PIPELINE = 64;
     private static final int RANGE_CONNECTIONS = 15;
@@ -53,53 +60,35 @@ public final class ElasticBenchmark {
     /// The parts of a run, in their order. `merges` needs the `splits` before it.
     private static final List<String> PARTS = List.of("tables", "splits", "merges", "alter", "nodes");
 
-    private final List<String> parts;
-    private final Settings settings;
-    private final Rounds rounds;
-    private final Duration window;
-    private final Duration warmUp;
+    private final Runner runner;
+    private final Plan plan;
+    private final boolean hasPeers;
     private final Duration loadedMax;
-    private final PrintStream out;
+    private final List<String> parts;
     private final KeySpace ranged;
     private final KeySpace hashed;
     private long seed;
-    private final Targets targets;
 
     /// Half of the keys lie in a range table, and half in a table by hash.
     ///
     /// @param loadedMax longest measurement of a change; its rest runs without load, and so much faster
-    public ElasticBenchmark(ClusterOptions options, Duration loadedMax, PrintStream out) {
-        for (String part : options.only()) {
-            if (!PARTS.contains(part))
-                throw new IllegalArgumentException(
-                        "--only: " + part + " (must be one of " + String.join(", ", PARTS) + ")");
-        }
-        parts = options.only().isEmpty() ? PARTS : options.only();
+    public ElasticBenchmark(Runner runner, Plan plan, boolean hasPeers, Duration loadedMax) {
+        Options.atLeast("--keys", (double) plan.keys(), KEYS_MIN);
+        Options.atLeast("--warm-up", Sample.seconds(plan.warmUp()), 0.001);
+        Options.atLeast("--change", Sample.seconds(loadedMax), 0.001);
+        this.runner = runner;
+        this.plan = plan;
+        this.hasPeers = hasPeers;
         this.loadedMax = loadedMax;
-        this.out = out;
-        targets = new Targets(out);
-        settings = new Settings(
-                options.launcher(),
-                options.nodes(),
-                0,
-                options.keys(),
-                options.valueBytes(),
-                options.folder(),
-                Optional.empty(),
-                Optional.empty());
-        rounds = options.rounds();
-        window = options.window();
-        warmUp = options.warmUp();
-        ranged = new KeySpace("ranged:", options.keys() / 2);
-        hashed = new KeySpace("hashed:", options.keys() / 2);
+        parts = Options.select("--only", plan.only(), PARTS, part -> part);
+        ranged = new KeySpace("ranged:", plan.keys() / 2);
+        hashed = new KeySpace("hashed:", plan.keys() / 2);
     }
 
-    /// Prints each figure as soon as it is measured.
-    ///
-    /// @return whether no limit was missed
-    public boolean run(boolean hasPeers) throws IOException {
-        out.println(Machine.describe(Runtime.getRuntime().availableProcessors(), settings.folder()));
-        try (var cluster = new LocalCluster(settings.launcher(), settings.folder())) {
+    @Override
+    public void run() throws IOException, InterruptedException {
+        runner.note(plan.text());
+        try (var cluster = new LocalCluster(runner.launcher(), runner.folder())) {
             boolean hasTables = parts.contains("tables");
             if (hasTables) skew(cluster);
             if (hasTables && hasPeers) ranges(cluster);
@@ -111,39 +100,28 @@ public final class ElasticBenchmark {
             if (hasTables) {
                 awaitIdle(cluster);
                 compare(cluster, Request.get());
-                compare(cluster, Request.set(settings.valueBytes()));
+                compare(cluster, Request.set(plan.valueBytes()));
             }
             changes(cluster);
         }
-        return targets.areMet();
     }
 
     private LoadResult measure(LocalCluster cluster, KeySpace keys, Workload workload, int connections, Duration length)
             throws IOException {
-        var plan = new LoadPlan(cluster.shares(keys), keys, workload, connections, 1, Duration.ZERO, length, ++seed);
-        return LoadGenerator.run(plan, LoadGenerator.WindowListener.NONE);
+        var load = new LoadPlan(cluster.shares(keys), keys, workload, connections, 1, Duration.ZERO, length, ++seed);
+        return LoadGenerator.run(load, LoadGenerator.WindowListener.NONE);
     }
 
     private LoadResult clean(LoadResult result) {
-        if (!result.errors().isEmpty())
-            targets.judge("errors " + result.errors(), (double) result.errorCount(), "", false, "= 0");
+        if (!result.errors().isEmpty()) runner.fail("ERRORS: " + result.errors());
         return result;
     }
 
     private void fill(LocalCluster cluster, KeySpace keys) throws IOException {
         LoadResult result = clean(LoadGenerator.fill(
-                cluster.shares(keys).getFirst(),
-                keys,
-                Request.set(settings.valueBytes()),
-                CONNECTIONS,
-                FILL_PIPELINE,
-                1));
-        out.printf(
-                Locale.ROOT,
-                "%,d keys %s written, %,.0f a second%n",
-                keys.count(),
-                keys.prefix(),
-                result.operationsPerSecond());
+                cluster.shares(keys).getFirst(), keys, Request.set(plan.valueBytes()), CONNECTIONS, FILL_PIPELINE, 1));
+        runner.progress(keys.count() + " keys " + keys.prefix() + " written, "
+                + Figures.rate(result.operationsPerSecond()) + "/s");
     }
 
     // ---- Tables ----
@@ -158,10 +136,15 @@ public final class ElasticBenchmark {
                         new Argument.Key(),
                         new Argument.Literal("1")),
                 ExpectedReply.SIMPLE_STRING);
-        clean(measure(cluster, new KeySpace("salted:", 1), Workload.only(add), CONNECTIONS, warmUp.plus(window)));
+        clean(measure(
+                cluster,
+                new KeySpace("salted:", 1),
+                Workload.only(add),
+                CONNECTIONS,
+                plan.warmUp().plus(plan.window())));
         busiest("one hot counter, salt=8", cluster.parts("salted"), LocalCluster.Part::rate);
         cluster.call("TABLE CREATE timed partition=range buckets=8");
-        fill(cluster, new KeySpace("timed:", Math.min(TIMED_KEYS, settings.keys())));
+        fill(cluster, new KeySpace("timed:", Math.min(TIMED_KEYS, plan.keys())));
         busiest("keys in order, buckets=8", cluster.parts("timed"), LocalCluster.Part::keyCount);
         cluster.call("TABLE DROP timed FORCE");
     }
@@ -172,15 +155,15 @@ public final class ElasticBenchmark {
         double percent = 100.0
                 * (double) Collections.max(byLeader.values())
                 / (double) parts.stream().mapToLong(writes).sum();
-        targets.judge("busiest node's share of the writes, " + load, percent, "%", percent <= 50, "<= 50");
+        runner.add("busiest node's share of the writes, " + load, percent, "%", Aim.atMost(50));
     }
 
-    private void ranges(LocalCluster cluster) throws IOException {
+    private void ranges(LocalCluster cluster) throws IOException, InterruptedException {
         if (!Contender.ETCD.isInstalled()) {
-            out.println("RANGE is left out, because etcd is not installed: " + Contender.ETCD.install());
+            runner.note("RANGE is left out, because etcd is not installed: " + Contender.ETCD.install());
             return;
         }
-        var keys = new KeySpace("few:", Math.min(RANGE_KEYS_MAX, settings.keys()));
+        var keys = new KeySpace("few:", Math.min(RANGE_KEYS_MAX, plan.keys()));
         cluster.call("TABLE CREATE few partition=range");
         fill(cluster, keys);
         List<Argument> words = new ArrayList<>(Stream.of("RANGE", "few", "+", "LIMIT", "100", "WITHVALUES")
@@ -189,12 +172,12 @@ public final class ElasticBenchmark {
         words.add(2, new Argument.Member("[few:", keys.count()));
         Workload range = Workload.only(new Request("RANGE", words, ExpectedReply.AGGREGATE));
         var its = new Settings(
-                settings.launcher(),
+                runner.launcher(),
                 3,
                 0,
                 keys.count(),
-                settings.valueBytes(),
-                settings.folder(),
+                plan.valueBytes(),
+                runner.folder(),
                 Optional.empty(),
                 Optional.empty());
         try (Store etcd = EtcdNodes.start(its);
@@ -206,55 +189,54 @@ public final class ElasticBenchmark {
                         its)) {
             client.fill();
             compare(
-                    "RANGE of 100 with values, to etcd",
-                    length -> clean(measure(cluster, keys, range, RANGE_CONNECTIONS, length))
-                            .operationsPerSecond(),
+                    "RANGE of 100 with values",
+                    side(cluster, keys, range, RANGE_CONNECTIONS),
+                    "etcd",
                     length -> client.measure(
-                                    false, RANGE_CONNECTIONS, Duration.ZERO, length, ++seed, new Gauge(etcd.servers()))
-                            .perSecond(),
-                    warmUp.plus(window),
+                            false, RANGE_CONNECTIONS, Duration.ZERO, length, ++seed, new Gauge(etcd.servers())),
+                    plan.warmUp().plus(plan.window()),
                     1);
         }
         cluster.call("TABLE DROP few FORCE");
     }
 
-    private void compare(LocalCluster cluster, Request request) throws IOException {
+    private void compare(LocalCluster cluster, Request request) throws IOException, InterruptedException {
         Workload workload = Workload.only(request);
         compare(
-                request.name() + " by range, to hash",
-                length -> clean(measure(cluster, ranged, workload, CONNECTIONS, length))
-                        .operationsPerSecond(),
-                length -> clean(measure(cluster, hashed, workload, CONNECTIONS, length))
-                        .operationsPerSecond(),
-                warmUp.plus(window).dividedBy(2),
+                request.name() + " by range",
+                side(cluster, ranged, workload, CONNECTIONS),
+                "quorate, by hash",
+                side(cluster, hashed, workload, CONNECTIONS),
+                plan.warmUp().plus(plan.window()).dividedBy(2),
                 0.8);
     }
 
     /// One side of a comparison.
     private interface Side {
-        double rate(Duration length) throws IOException;
+        Sample measure(Duration length) throws IOException;
     }
 
-    private void compare(String name, Side own, Side other, Duration warmUpOfEach, double least) throws IOException {
-        List<Side> sides = List.of(own, other);
-        for (Side side : sides) side.rate(warmUpOfEach);
-        List<List<Double>> rates =
-                List.copyOf(rounds.alternate(sides, (side, _) -> side.rate(window), Double::doubleValue)
-                        .values());
-        Estimate ratio = Estimate.ratio(rates.getFirst(), rates.getLast());
-        targets.judge(
-                String.format(
-                        Locale.ROOT, "%s (%,.0f and %,.0f)", name, median(rates.getFirst()), median(rates.getLast())),
-                ratio.value(),
-                "x" + ratio.interval(),
-                ratio.value() >= least,
-                ">= " + least);
+    private Side side(LocalCluster cluster, KeySpace keys, Workload workload, int connections) {
+        return length -> {
+            LoadResult result = measure(cluster, keys, workload, connections, length);
+            return Sample.of(result.operationsPerSecond(), Double.NaN, result.errors());
+        };
+    }
+
+    private void compare(String row, Side own, String otherName, Side other, Duration warmUpOfEach, double least)
+            throws IOException, InterruptedException {
+        own.measure(warmUpOfEach);
+        other.measure(warmUpOfEach);
+        SequencedMap<String, Runner.Window> windows = new LinkedHashMap<>();
+        windows.put(Reading.QUORATE, _ -> own.measure(plan.window()));
+        windows.put(otherName, _ -> other.measure(plan.window()));
+        runner.compare(row, plan.rounds(), windows, List.of(Aim.rate(otherName, least)));
     }
 
     // ---- Changes ----
 
     private void changes(LocalCluster cluster) throws IOException {
-        long bytes = ranged.count() * settings.valueBytes();
+        long bytes = ranged.count() * plan.valueBytes();
         long smaller = Math.min(bytes / 8, 32 << 20);
         if (parts.contains("splits") || parts.contains("merges"))
             during(cluster, "splits", ranged, QUIET, List.of("TABLE ALTER ranged split-bytes=" + smaller));
@@ -282,12 +264,12 @@ public final class ElasticBenchmark {
     /// Reads and writes in equal parts, before a change and until it is over. Only the windows with a move count.
     private void during(LocalCluster cluster, String name, KeySpace keys, Duration quiet, List<String> requests)
             throws IOException {
-        Workload mixed = Workload.mixed(Request.get(), Request.set(settings.valueBytes()), 0.5);
+        Workload mixed = Workload.mixed(Request.get(), Request.set(plan.valueBytes()), 0.5);
         awaitIdle(cluster);
-        clean(measure(cluster, keys, mixed, CONNECTIONS, warmUp));
+        clean(measure(cluster, keys, mixed, CONNECTIONS, plan.warmUp()));
         List<Double> before = new ArrayList<>();
-        for (int i = 0; i < rounds.unpaired(); i++)
-            before.add(measure(cluster, keys, mixed, CONNECTIONS, window).operationsPerSecond());
+        for (int i = 0; i < plan.rounds().unpaired(); i++)
+            before.add(measure(cluster, keys, mixed, CONNECTIONS, plan.window()).operationsPerSecond());
         var change = new FutureTask<>(() -> {
             for (String request : requests) cluster.call(request);
             return requests;
@@ -297,26 +279,23 @@ public final class ElasticBenchmark {
         List<LoadResult> busy = new ArrayList<>();
         int count = cluster.parts("ranged").size();
         for (Duration calm = Duration.ZERO;
-                calm.compareTo(quiet) < 0 && window.multipliedBy(busy.size()).compareTo(loadedMax) < 0; ) {
-            all.add(measure(cluster, keys, mixed, CONNECTIONS, window));
+                calm.compareTo(quiet) < 0
+                        && plan.window().multipliedBy(busy.size()).compareTo(loadedMax) < 0; ) {
+            all.add(measure(cluster, keys, mixed, CONNECTIONS, plan.window()));
             int now = cluster.parts("ranged").size();
             boolean isBusy =
                     busy.isEmpty() && quiet.equals(QUIET) || !change.isDone() || now != count || cluster.isMoving();
             count = now;
             if (isBusy) busy.add(all.getLast());
-            calm = isBusy ? Duration.ZERO : calm.plus(window);
+            calm = isBusy ? Duration.ZERO : calm.plus(plan.window());
         }
         awaitRest(cluster, change, quiet);
         count = cluster.parts("ranged").size();
         if (change.state() == Future.State.FAILED)
             throw new IOException(name + ": " + change.exceptionNow().getMessage(), change.exceptionNow());
-        out.printf(
-                Locale.ROOT,
-                "%s: measured for %d s, %d ranges afterwards, %,.0f requests a second before%n",
-                name,
-                window.multipliedBy(busy.size()).toSeconds(),
-                count,
-                median(before));
+        runner.note(name + ": measured for "
+                + plan.window().multipliedBy(busy.size()).toSeconds() + " s, " + count + " ranges afterwards, "
+                + Figures.rate(median(before)) + " requests a second before");
         report(
                 name,
                 all,
@@ -329,25 +308,27 @@ public final class ElasticBenchmark {
 
     private static void awaitRest(LocalCluster cluster, Future<?> change, Duration quiet) throws IOException {
         for (long calm = 0; calm < quiet.toSeconds(); calm = change.isDone() && !cluster.isMoving() ? calm + 1 : 0)
-            Observation.sleep(Duration.ofSeconds(1));
+            Calm.sleep(Duration.ofSeconds(1));
     }
 
     /// Waits for the compactions that the last change has left behind: they would lower the figure before the next.
     private void awaitIdle(LocalCluster cluster) throws IOException {
         for (int calm = 0, seconds = 0; calm < QUIET.toSeconds() - 1; seconds++) {
             if (seconds == IDLE_SECONDS_MAX) {
-                out.println(
+                runner.note(
                         "the nodes are not idle after " + seconds + " s: the next figure before a change is too low");
                 return;
             }
             Duration before = cluster.cpuTime();
-            Observation.sleep(Duration.ofSeconds(1));
+            Calm.sleep(Duration.ofSeconds(1));
             calm = cluster.cpuTime().minus(before).compareTo(IDLE_CPU) < 0 ? calm + 1 : 0;
         }
     }
 
     private void report(String name, List<LoadResult> windows, double share) {
-        windows.stream().filter(result -> !result.errors().isEmpty()).forEach(result -> out.println(result.errors()));
+        windows.stream()
+                .filter(result -> !result.errors().isEmpty())
+                .forEach(result -> runner.note(name + ": " + result.errors()));
         long failed = windows.stream()
                 .mapToLong(result -> result.errorCount() + result.absent())
                 .sum();
@@ -356,8 +337,8 @@ public final class ElasticBenchmark {
                         .max()
                         .orElseThrow()
                 / 1e6;
-        targets.judge("  failed requests during " + name, (double) failed, "", failed == 0, "= 0");
-        targets.judge("  throughput meanwhile", share, "x", share >= 0.5, ">= 0.5");
-        targets.judge("  longest request", seconds, "s", seconds <= 1, "<= 1");
+        runner.add(name + ": failed requests", (double) failed, "", Aim.atMost(0));
+        runner.add(name + ": throughput meanwhile", share, "x", Aim.atLeast(0.5));
+        runner.add(name + ": longest request", seconds, "s", Aim.atMost(1));
     }
 }

@@ -1,5 +1,7 @@
 package io.quorate.bench.cluster;
 
+import static io.quorate.bench.figures.Calm.sleep;
+
 import io.quorate.bench.peer.ServerProcess;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -132,15 +134,6 @@ final class Failover {
         } catch (InterruptedException interrupt) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for a client to end");
-        }
-    }
-
-    private static void sleep(Duration duration) throws IOException {
-        try {
-            Thread.sleep(duration);
-        } catch (InterruptedException interrupt) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted between two kills");
         }
     }
 }

@@ -1,18 +1,20 @@
 package io.quorate.bench.cluster;
 
+import io.quorate.bench.figures.Aim;
 import io.quorate.bench.figures.Calm;
 import io.quorate.bench.figures.Estimate;
 import io.quorate.bench.figures.Figures;
+import io.quorate.bench.figures.Plan;
+import io.quorate.bench.figures.Reading;
 import io.quorate.bench.figures.Rounds;
+import io.quorate.bench.figures.Runner;
 import io.quorate.bench.figures.Sample;
 import io.quorate.bench.load.KeySpace;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executors;
@@ -34,30 +36,29 @@ final class FeedCosts {
     /// nodes.
     private static final int PAUSE_MILLIS_MAX = 60;
 
-    private final ClusterOptions options;
+    private final Runner runner;
+    private final Plan plan;
     private final Store store;
     private final RespClient client;
-    private final PrintStream progress;
     private int movedCount;
 
-    private FeedCosts(ClusterOptions options, Store store, RespClient client, PrintStream progress) {
-        this.options = options;
+    private FeedCosts(Runner runner, Plan plan, Store store, RespClient client) {
+        this.runner = runner;
+        this.plan = plan;
         this.store = store;
         this.client = client;
-        this.progress = progress;
     }
 
-    static List<Figure> measure(ClusterOptions options, Settings settings, PrintStream progress) throws IOException {
+    static void measure(Runner runner, Plan plan, Settings settings) throws IOException {
         try (Store store = Contender.QUORATE.start(settings);
                 var client = connect(store, 0)) {
-            var costs = new FeedCosts(options, store, client, progress);
+            var costs = new FeedCosts(runner, plan, store, client);
             costs.alter("changes=24h");
-            if (!options.warmUp().isZero()) costs.beside(WAITING_READERS, options.warmUp());
-            List<Figure> figures = new ArrayList<>(costs.figures("64 partitions", 300));
+            if (!plan.warmUp().isZero()) costs.beside(WAITING_READERS, plan.warmUp());
+            costs.measure("changes, 64 partitions", 300);
             costs.alter("changes=off");
             costs.alter("partition=one");
-            figures.addAll(costs.figures("whole table", 50));
-            return figures;
+            costs.measure("changes, whole table", 50);
         }
     }
 
@@ -72,46 +73,43 @@ final class FeedCosts {
 
     /// The windows take turns in a fixed order, because the reader needs the events of the window before it. Each other
     /// window begins once the nodes have deleted the events of the one before.
-    private List<Figure> figures(String layout, double delayMillisMax) throws IOException {
+    private void measure(String layout, double delayMillisMax) throws IOException {
         List<Double> plain = new ArrayList<>();
         List<Double> fed = new ArrayList<>();
         List<Double> caughtUp = new ArrayList<>();
         List<Double> watched = new ArrayList<>();
         Rounds.Round<IOException> round = _ -> {
             alter("changes=off");
-            plain.add(rate(options.window()));
+            plain.add(rate(plan.window()));
             alter("changes=24h");
-            fed.add(rate(options.window()));
+            fed.add(rate(plan.window()));
             caughtUp.add(catchUpRate());
-            watched.add(beside(WAITING_READERS, options.window()));
-            progress.printf(
-                    Locale.ROOT,
-                    "changes, %s: %s writes/s without a feed, %s with one, %s beside waiting readers; %s events/s read%n",
-                    layout,
-                    Figures.rate(plain.getLast()),
-                    Figures.rate(fed.getLast()),
-                    Figures.rate(watched.getLast()),
-                    Figures.rate(caughtUp.getLast()));
+            watched.add(beside(WAITING_READERS, plan.window()));
+            runner.progress(layout + ": " + Figures.rate(fed.getLast()) + " writes/s with a feed");
         };
-        options.rounds()
+        plan.rounds()
                 .repeat(
                         round,
                         () -> Stream.of(plain, caughtUp, watched)
                                 .noneMatch(its -> Estimate.ratio(its, fed).isWide()));
-        return List.of(
-                new Figure(layout + ": writes with a feed", Estimate.ratio(fed, plain), "x", 0.6, true),
-                new Figure(layout + ": catching up", Estimate.ratio(caughtUp, fed), "x", 2, true),
-                new Figure(layout + ": writes beside 1,000 readers", Estimate.ratio(watched, fed), "x", 0.5, true),
-                new Figure(layout + ": delay p50", delayMillis(), "ms", delayMillisMax));
+        compare(layout + ": writes with a feed", fed, "writes without a feed", plain, 0.6);
+        compare(layout + ": catching up", caughtUp, "writes with a feed", fed, 2);
+        compare(layout + ": writes beside 1,000 readers", watched, "writes with a feed", fed, 0.5);
+        runner.add(layout + ": delay p50", delayMillis(), "ms", Aim.atMost(delayMillisMax));
+    }
+
+    private void compare(String row, List<Double> own, String otherName, List<Double> other, double least) {
+        runner.add(Reading.of(row, Reading.QUORATE, Reading.RATE, own), Aim.rate(otherName, least));
+        runner.add(Reading.of(row, otherName, Reading.RATE, other));
     }
 
     private double rate(Duration window) throws IOException {
         Calm.await(store.servers());
         Sample sample = store.measure(WRITES, WINDOW_WARM_UP, window, 0);
-        if (sample.errors().isEmpty()) return sample.perSecond();
+        if (sample.errors().isEmpty()) return sample.value();
         // The load knows its leaders from its start, so a window in which one has moved does not count.
         if (sample.errors().keySet().stream().anyMatch(error -> error.contains("MOVED")) && ++movedCount <= MOVED_MAX)
-            return rate(options.window());
+            return rate(plan.window());
         throw new IOException("errors in the row changes: " + sample.errors());
     }
 
@@ -148,7 +146,7 @@ final class FeedCosts {
                 for (int i = 0; i < count; i++) {
                     RespClient reader = connect(store, i);
                     readers.add(reader);
-                    String pattern = KeySpace.of(options.keys()).key(i % options.keys()) + "*";
+                    String pattern = KeySpace.of(plan.keys()).key(i % plan.keys()) + "*";
                     threads.execute(() -> failure.set(follow(reader, now, pattern)));
                 }
                 double rate = rate(window);
@@ -180,7 +178,7 @@ final class FeedCosts {
             for (int i = 0; i < DELAYED_WRITES; i++) {
                 reader.send(List.<String[]>of(new String[] {"CHANGES", "default", cursor, "BLOCK", "0"}));
                 LockSupport.parkNanos(random.nextLong(PAUSE_MILLIS_MAX * 1_000_000L));
-                client.call("SET", KeySpace.of(options.keys()).key(i % options.keys()), "v");
+                client.call("SET", KeySpace.of(plan.keys()).key(i % plan.keys()), "v");
                 long acknowledged = System.nanoTime();
                 if (!(reader.receive() instanceof List<?> reply) || countOf(reply) != 1)
                     throw new IOException("a waiting reader has not got its one event");

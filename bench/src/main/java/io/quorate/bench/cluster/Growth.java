@@ -1,15 +1,16 @@
 package io.quorate.bench.cluster;
 
+import io.quorate.bench.figures.Aim;
 import io.quorate.bench.figures.Figures;
+import io.quorate.bench.figures.Plan;
+import io.quorate.bench.figures.Reading;
+import io.quorate.bench.figures.Runner;
 import io.quorate.bench.figures.Sample;
-import io.quorate.bench.figures.Series;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /// Measures how the processor time of a write grows with the number of partitions. Two clusters of Quorate run one
 /// after the other. More nodes would share the same cores, and so get smaller batches: `bench scale` measures those.
@@ -23,20 +24,15 @@ final class Growth {
     private static final int WINDOWS_PER_SAMPLE_MAX = 10;
 
     private static final Shape USUAL = new Shape(3, 0);
-    private static final List<Shape> LARGER = List.of(new Shape(3, 15));
+    private static final Shape LARGER = new Shape(3, 15);
     private static final Load WRITES = new Load(Load.Operation.WRITE, 64, 1);
 
-    /// @param idleTables see [ClusterOptions]
+    /// @param idleTables see [ClusterBenchmark.Setup]
     record Shape(int nodes, int idleTables) {
         String text() {
             int partitions = QuorateTables.PARTITIONS * (1 + idleTables);
             return String.format(Locale.ROOT, "%d nodes and %,d partitions", nodes, partitions);
         }
-    }
-
-    /// Measures the processor time of a write in a cluster, in seconds per million; NaN if that failed.
-    interface Cost {
-        double of(Shape shape) throws IOException;
     }
 
     /// Measures one window.
@@ -46,37 +42,35 @@ final class Growth {
 
     private Growth() {}
 
-    /// A figure for each larger cluster. No other store may run meanwhile.
-    static List<Figure> measure(ClusterOptions options, Settings settings, PrintStream progress) throws IOException {
-        return figures(shape -> cost(shape, options, settings, progress));
+    static void measure(Runner runner, Plan plan, Settings settings) throws IOException {
+        List<Sample> usual = windows(USUAL, runner, plan, settings);
+        judge(runner, usual, usual.isEmpty() ? List.of() : windows(LARGER, runner, plan, settings));
     }
 
-    static List<Figure> figures(Cost cost) throws IOException {
-        double usual = cost.of(USUAL);
-        List<Figure> figures = new ArrayList<>();
-        for (Shape shape : LARGER) {
-            double factor = Double.isNaN(usual) ? Double.NaN : cost.of(shape) / usual;
-            figures.add(new Figure("CPU of a write with " + shape.text(), factor, "x", FACTOR_MAX));
-        }
-        return figures;
+    /// The windows of the two clusters are not pairs, so their medians are compared. Without any, the target is
+    /// missed.
+    static void judge(Runner runner, List<Sample> usual, List<Sample> larger) {
+        runner.add(
+                "growth: CPU of a write with " + LARGER.text(), cpu(larger) / cpu(usual), "x", Aim.atMost(FACTOR_MAX));
     }
 
-    private static double cost(Shape shape, ClusterOptions options, Settings settings, PrintStream progress)
-            throws IOException {
-        progress.println("starting quorate with " + shape.text());
+    private static double cpu(List<Sample> windows) {
+        return Figures.median(windows.stream().map(Sample::cpuSecondsPerMillion).toList());
+    }
+
+    private static List<Sample> windows(Shape shape, Runner runner, Plan plan, Settings settings) throws IOException {
+        runner.progress("starting quorate with " + shape.text());
         try (Store store = Contender.QUORATE.start(settings.withCluster(shape.nodes(), shape.idleTables()))) {
             // Each node compiles the same code for itself.
-            Duration warmUp = options.warmUp().multipliedBy(shape.nodes());
+            Duration warmUp = plan.warmUp().multipliedBy(shape.nodes());
             if (!warmUp.isZero()) store.measure(WRITES, Duration.ZERO, warmUp, 0);
-            Optional<Series> series = steady(
-                    number -> store.measure(WRITES, Duration.ZERO, options.window(), number),
-                    options.rounds().unpaired());
-            if (series.isEmpty()) {
-                progress.println(shape.text() + ": no figure, the machine was busy or the nodes still compiled");
-                return Double.NaN;
-            }
-            progress.print(Figures.threads(shape.text(), series.get()));
-            return series.get().median(Sample::cpuSecondsPerMillion);
+            List<Sample> windows = steady(
+                    number -> store.measure(WRITES, Duration.ZERO, plan.window(), number),
+                    plan.rounds().unpaired());
+            if (windows.isEmpty())
+                runner.note(shape.text() + ": no figure, the machine was busy or the nodes still compiled");
+            else runner.add(new Reading("growth: " + shape.text(), Reading.QUORATE, Reading.RATE, windows));
+            return windows;
         }
     }
 
@@ -85,7 +79,7 @@ final class Growth {
     ///
     /// @return empty if too few windows were steady
     /// @throws IOException if a window has errors
-    static Optional<Series> steady(Window window, int count) throws IOException {
+    static List<Sample> steady(Window window, int count) throws IOException {
         List<Sample> samples = new ArrayList<>();
         for (int number = 0; number < count * WINDOWS_PER_SAMPLE_MAX && samples.size() < count; number++) {
             Sample sample = window.measure(number);
@@ -93,6 +87,6 @@ final class Growth {
             double compiling = sample.threads().getOrDefault("JIT", 0.0) / sample.cpuSecondsPerMillion();
             if (!sample.isDisturbed() && compiling <= COMPILING_SHARE_MAX) samples.add(sample);
         }
-        return samples.size() < count ? Optional.empty() : Optional.of(new Series(samples));
+        return samples.size() < count ? List.of() : samples;
     }
 }

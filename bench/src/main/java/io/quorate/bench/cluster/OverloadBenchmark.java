@@ -1,6 +1,11 @@
 package io.quorate.bench.cluster;
 
-import io.quorate.bench.figures.Machine;
+import io.quorate.bench.figures.Aim;
+import io.quorate.bench.figures.Benchmark;
+import io.quorate.bench.figures.Figures;
+import io.quorate.bench.figures.Options;
+import io.quorate.bench.figures.Reading;
+import io.quorate.bench.figures.Runner;
 import io.quorate.bench.figures.Sample;
 import io.quorate.bench.load.Access;
 import io.quorate.bench.load.KeySpace;
@@ -11,12 +16,9 @@ import io.quorate.bench.load.Request;
 import io.quorate.bench.load.Share;
 import io.quorate.bench.load.Workload;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -26,7 +28,7 @@ import java.util.concurrent.FutureTask;
 ///
 /// The clients of the overload send again as soon as they have their replies, whatever these are. There are so many
 /// requests in flight that the nodes are asked five times as often as at their peak.
-public final class OverloadBenchmark {
+public final class OverloadBenchmark implements Benchmark {
     private static final KeySpace KEYS = KeySpace.of(100_000);
     private static final Workload MIXED = Workload.mixed(Request.get(), Request.set(100), 0.5);
     private static final int PEAK_CONNECTIONS = 48;
@@ -41,31 +43,27 @@ public final class OverloadBenchmark {
 
     private static final int RECOVERY_SECONDS_MAX = 60;
 
-    private final String launcher;
-    private final Path folder;
-    private final PrintStream out;
-    private final Targets targets;
+    private final Runner runner;
+    private final Duration warmUp;
+    private final Duration window;
     private long seed;
 
-    public OverloadBenchmark(String launcher, Path folder, PrintStream out) {
-        this.launcher = launcher;
-        this.folder = folder;
-        this.out = out;
-        targets = new Targets(out);
+    public OverloadBenchmark(Runner runner, Duration warmUp, Duration window) {
+        Options.atLeast("--window", Sample.seconds(window), 0.001);
+        Options.atLeast("--warm-up", Sample.seconds(warmUp), 0.001);
+        this.runner = runner;
+        this.warmUp = warmUp;
+        this.window = window;
     }
 
-    /// Prints each figure as soon as it is measured.
-    ///
-    /// @return whether no limit was missed
-    public boolean run(Duration warmUp, Duration window) throws IOException {
-        out.println(Machine.describe(Runtime.getRuntime().availableProcessors(), folder));
-        try (var cluster = new LocalCluster(launcher, folder)) {
+    @Override
+    public void run() throws IOException, InterruptedException {
+        try (var cluster = new LocalCluster(runner.launcher(), runner.folder())) {
             cluster.call("ACL SETUSER light on >secret ~* +@all");
             usual(cluster.shares(KEYS), warmUp);
-            overload(cluster, "all nodes", cluster.shares(KEYS), window);
-            overload(cluster, "one node", cluster.shares(KEYS).subList(0, 1), window);
+            overload(cluster, "through all nodes", cluster.shares(KEYS));
+            overload(cluster, "through one node", cluster.shares(KEYS).subList(0, 1));
         }
-        return targets.areMet();
     }
 
     private LoadResult load(List<Share> shares, int connections, int pipeline, Duration length, long itsSeed)
@@ -79,13 +77,13 @@ public final class OverloadBenchmark {
         return load(shares, PEAK_CONNECTIONS, PEAK_PIPELINE, length, ++seed);
     }
 
-    private void overload(LocalCluster cluster, String name, List<Share> shares, Duration window) throws IOException {
-        var peaks = new double[PEAK_WINDOWS];
-        for (int i = 0; i < peaks.length; i++)
-            peaks[i] = usual(shares, window.dividedBy(PEAK_WINDOWS)).operationsPerSecond();
-        Arrays.sort(peaks);
-        double peak = peaks[peaks.length / 2];
-        out.printf(Locale.ROOT, "through %s: a peak of %,.0f requests a second%n", name, peak);
+    private void overload(LocalCluster cluster, String name, List<Share> shares)
+            throws IOException, InterruptedException {
+        List<Double> peaks = new ArrayList<>();
+        for (int i = 0; i < PEAK_WINDOWS; i++)
+            peaks.add(usual(shares, window.dividedBy(PEAK_WINDOWS)).operationsPerSecond());
+        runner.add(Reading.of(name + ": peak", Reading.QUORATE, Reading.RATE, peaks));
+        double peak = Figures.median(peaks);
 
         double elections = elections(cluster);
         String controller = controller(cluster);
@@ -105,15 +103,14 @@ public final class OverloadBenchmark {
                 && ++slowCount < RECOVERY_SECONDS_MAX) probed = System.nanoTime();
         double recovery = (probed - began - window.toNanos()) / 1e9;
 
-        report(heavy, pipeline, peak);
+        report(name, heavy, pipeline, peak);
         double held = elections(cluster) - elections + (controller(cluster).equals(controller) ? 0 : 1);
-        targets.judge("  new leaders and controllers", held, "", held == 0, "= 0");
-        targets.judge("  back at 70 % of the peak after", recovery, "s", recovery <= 5, "<= 5");
+        runner.add(name + ": new leaders and controllers", held, "", Aim.atMost(0));
+        runner.add(name + ": back at 70 % of the peak after", recovery, "s", Aim.atMost(5));
         LoadResult other = resultOf(light);
-        targets.judge(
-                "  another user: failed requests", (double) other.errorCount(), "", other.errorCount() == 0, "= 0");
+        runner.add(name + ": another user: failed requests", (double) other.errorCount(), "", Aim.atMost(0));
         double millis = other.latency().p99Micros() / 1e3;
-        targets.judge("  another user: p99", millis, "ms", millis <= 1_000, "<= 1000");
+        runner.add(name + ": another user: p99", millis, "ms", Aim.atMost(1000));
     }
 
     private static long refusedCount(LoadResult heavy) {
@@ -129,26 +126,23 @@ public final class OverloadBenchmark {
                 + Math.max(0, refusedCount(heavy) - (long) CONNECTIONS * pipeline) / Sample.seconds(heavy.elapsed());
     }
 
-    private void report(LoadResult heavy, int pipeline, double peak) {
+    private void report(String name, LoadResult heavy, int pipeline, double peak) {
         double asked = askedPerSecond(heavy, pipeline) / peak;
-        targets.judge("  asked, to the peak", asked, "x", asked >= TIMES, ">= " + TIMES);
+        runner.add(name + ": asked, to the peak", asked, "x", Aim.atLeast(TIMES));
         double served = heavy.operationsPerSecond() / peak;
-        targets.judge("  served, to the peak", served, "x", served >= 0.7, ">= 0.7");
+        runner.add(name + ": served, to the peak", served, "x", Aim.atLeast(0.7));
         double millis = heavy.latency().p99Micros() / 1e3;
-        targets.judge("  p99 of the served requests", millis, "ms", millis <= 2_000, "<= 2000");
+        runner.add(name + ": p99 of the served requests", millis, "ms", Aim.atMost(2000));
         long others = heavy.errorCount() - refusedCount(heavy);
-        if (others > 0) out.println(heavy.errors());
-        targets.judge("  errors other than OVERLOADED", (double) others, "", others == 0, "= 0");
+        if (others > 0) runner.note(name + ": " + heavy.errors());
+        runner.add(name + ": errors other than OVERLOADED", (double) others, "", Aim.atMost(0));
     }
 
-    private static LoadResult resultOf(FutureTask<LoadResult> load) throws IOException {
+    private static LoadResult resultOf(FutureTask<LoadResult> load) throws IOException, InterruptedException {
         try {
             return load.get();
         } catch (ExecutionException failure) {
             throw new IOException("the other user: " + failure.getMessage(), failure);
-        } catch (InterruptedException interrupt) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", interrupt);
         }
     }
 

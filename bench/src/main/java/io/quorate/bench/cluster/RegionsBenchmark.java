@@ -1,11 +1,12 @@
 package io.quorate.bench.cluster;
 
-import io.quorate.bench.figures.Machine;
+import io.quorate.bench.figures.Aim;
+import io.quorate.bench.figures.Benchmark;
+import io.quorate.bench.figures.Calm;
+import io.quorate.bench.figures.Runner;
 import io.quorate.bench.peer.ServerCommand;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -18,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Measures n1 to n3 in `eu`, n4 in `us` and n5 in `ap`, with a round trip of 80 ms between the regions.
-public final class RegionsBenchmark {
+public final class RegionsBenchmark implements Benchmark {
     private static final List<String> REGIONS = List.of("eu", "eu", "eu", "us", "ap");
     private static final int EU = 1;
     private static final int US = 4;
@@ -31,36 +32,26 @@ public final class RegionsBenchmark {
     private static final int DOCUMENTS = 5_000;
     private static final int PIPELINE = 50;
 
-    private final String launcher;
-    private final Path folder;
-    private final PrintStream out;
-    private final Targets targets;
+    private final Runner runner;
 
-    public RegionsBenchmark(String launcher, Path folder, PrintStream out) {
-        this.launcher = launcher;
-        this.folder = folder;
-        this.out = out;
-        targets = new Targets(out);
+    public RegionsBenchmark(Runner runner) {
+        this.runner = runner;
     }
 
-    /// Prints each figure as soon as it is measured.
-    ///
-    /// @return whether no limit was missed
-    public boolean run() throws IOException {
-        out.println(Machine.describe(Runtime.getRuntime().availableProcessors(), folder));
+    @Override
+    public void run() throws IOException {
         double plain;
-        try (var cluster = new LocalCluster(launcher, folder, arguments("no"))) {
+        try (var cluster = new LocalCluster(runner.launcher(), runner.folder(), arguments("no"))) {
             prepare(cluster);
             plain = bytesOfDocuments(cluster);
         }
-        try (var cluster = new LocalCluster(launcher, folder, arguments("yes"))) {
+        try (var cluster = new LocalCluster(runner.launcher(), runner.folder(), arguments("yes"))) {
             prepare(cluster);
             double share = bytesOfDocuments(cluster) / plain;
-            targets.judge("bytes between regions for JSON, to no compression", share, "x", share <= 0.5, "<= 0.5");
+            runner.add("bytes between regions for JSON, to no compression", share, "x", Aim.atMost(0.5));
             latencies(cluster);
             loss(cluster);
         }
-        return targets.areMet();
     }
 
     private static List<List<String>> arguments(String compresses) {
@@ -102,7 +93,7 @@ public final class RegionsBenchmark {
                     if (client.receive() instanceof RespClient.Refused(String why)) throw new IOException(why);
             }
         }
-        Observation.sleep(Duration.ofMillis(500)); // the nodes renew these figures five times a second
+        Calm.sleep(Duration.ofMillis(500)); // the nodes renew these figures five times a second
         return bytesBetweenRegions(cluster) - before;
     }
 
@@ -146,7 +137,7 @@ public final class RegionsBenchmark {
             eu.call("CONSISTENCY", "causal");
             latency("write in eu, survive=zone", eu, "SET home:# v", LOCAL_MILLIS);
             String token = eu.text("SESSION");
-            Observation.sleep(Duration.ofSeconds(10)); // for the followers to be filled
+            Calm.sleep(Duration.ofSeconds(10)); // for the followers to be filled
             latency("eventual read in us", us, "AT eventual GET home:#", LOCAL_MILLIS);
             latency("causal read in us, with the writer's token", us, "AFTER " + token + " GET home:#", LOCAL_MILLIS);
         }
@@ -166,12 +157,11 @@ public final class RegionsBenchmark {
             millis[i] = (System.nanoTime() - began) / 1e6;
         }
         Arrays.sort(millis);
-        targets.judge(
+        runner.add(
                 String.format(Locale.ROOT, "%s: p50 (p99 %.0f)", name, millis[KEYS * 99 / 100]),
                 millis[KEYS / 2],
                 "ms",
-                millis[KEYS / 2] < limitMillis,
-                "< " + limitMillis);
+                Aim.below(limitMillis));
     }
 
     // ---- The loss of a region ----
@@ -189,7 +179,7 @@ public final class RegionsBenchmark {
                     .toList();
             Launch.await("writes in us", () -> countOf("OK", us, writes) == writes.size());
             double seconds = (System.nanoTime() - began) / 1e9;
-            targets.judge("eu is lost: writes to all partitions after", seconds, "s", seconds <= 5, "<= 5");
+            runner.add("eu is lost: writes to all partitions after", seconds, "s", Aim.atMost(5));
             Launch.await("the writer's end", () -> !writer.isAlive());
             int lost = acknowledged.size()
                     - countOf(
@@ -198,12 +188,11 @@ public final class RegionsBenchmark {
                             acknowledged.stream()
                                     .map(key -> new String[] {"GET", key})
                                     .toList());
-            targets.judge(
+            runner.add(
                     "eu is lost: missing of " + acknowledged.size() + " acknowledged writes",
                     (double) lost,
                     "",
-                    lost == 0,
-                    "= 0");
+                    Aim.atMost(0));
         }
     }
 
@@ -217,7 +206,7 @@ public final class RegionsBenchmark {
                 for (String key : keys) if ("OK".equals(eu.receive())) acknowledged.add(key);
             }
         } catch (IOException ended) {
-            out.println("the writer in eu has ended: " + ended.getMessage());
+            runner.progress("the writer in eu has ended: " + ended.getMessage());
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 ///
 /// @param launcher path of the script `quorate`
 /// @param nodes number of Quorate's nodes; its peers have three
-/// @param idleTables see [ClusterOptions]
+/// @param idleTables see [ClusterBenchmark.Setup]
 /// @param keys number of keys
 /// @param valueBytes length of a value
 /// @param folder folder of the stores' data; decides which disk is measured

@@ -1,11 +1,13 @@
 package io.quorate.bench.cluster;
 
+import io.quorate.bench.figures.Calm;
 import io.quorate.bench.peer.ServerProcess;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,33 +25,32 @@ record TransactionPauses(Store store) {
     /// Time for a restarted node to catch up, and to lead again.
     private static final Duration CALM = Duration.ofSeconds(5);
 
-    /// The longest write of the clients around each cut, in seconds and in order.
-    double[] ofCuts() throws IOException {
-        double[] seconds = new double[CUTS];
+    /// The longest write of the clients around each cut.
+    List<Duration> ofCuts() throws IOException {
+        List<Duration> pauses = new ArrayList<>();
         try (var clients = new Clients(server(0).address());
                 var planner = new RespClient(server(1).address(), ANSWER_MILLIS)) {
-            Observation.sleep(CALM);
+            Calm.sleep(CALM);
             for (int i = 0; i < CUTS; i++) {
                 clients.longestNanos.set(0);
                 planner.call("BULK", "PLAN", "SNAPSHOT");
-                Observation.sleep(BUSY.dividedBy(4));
-                seconds[i] = clients.longestNanos.get() / 1e9;
-                Observation.sleep(BUSY);
+                Calm.sleep(BUSY.dividedBy(4));
+                pauses.add(Duration.ofNanos(clients.longestNanos.get()));
+                Calm.sleep(BUSY);
             }
         }
-        Arrays.sort(seconds);
-        return seconds;
+        return pauses;
     }
 
-    /// The time from each kill until another node has written all keys at once, in seconds and in order. It includes
+    /// The time from each kill until another node has written all keys at once. It includes
     /// the failover of the partitions that the coordinator has led.
-    double[] ofDeaths(int kills) throws IOException {
-        double[] seconds = new double[kills];
+    List<Duration> ofDeaths(int kills) throws IOException {
+        List<Duration> pauses = new ArrayList<>();
         for (int i = 0; i < kills; i++) {
             ServerProcess coordinator = server(i);
             try (var _ = new Clients(coordinator.address());
                     var other = new RespClient(server(i + 1).address(), ANSWER_MILLIS)) {
-                Observation.sleep(BUSY);
+                Calm.sleep(BUSY);
                 long killed = System.nanoTime();
                 coordinator.crash();
                 String[] request = writing(IntStream.range(0, KEYS));
@@ -57,14 +58,13 @@ record TransactionPauses(Store store) {
                     if (System.nanoTime() - killed > ANSWER_MILLIS * 1_000_000L)
                         throw new IOException("keys stay held: " + why);
                 }
-                seconds[i] = (System.nanoTime() - killed) / 1e9;
+                pauses.add(Duration.ofNanos(System.nanoTime() - killed));
             }
             coordinator.restart();
             coordinator.awaitReady(ServerProcess::isServing);
-            Observation.sleep(CALM);
+            Calm.sleep(CALM);
         }
-        Arrays.sort(seconds);
-        return seconds;
+        return pauses;
     }
 
     private ServerProcess server(int number) {

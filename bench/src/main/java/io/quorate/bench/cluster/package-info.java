@@ -1,7 +1,7 @@
 /// Compares three nodes of Quorate with clusters of its peers, on one machine in one run.
 ///
 /// Begin at [ClusterBenchmark]. [ClusterRows] lists the measurements with the stores to compare and the targets; a
-/// [Contender] is a kind of store, a [Store] is a running one; [ClusterTables] prints the results.
+/// [Contender] is a kind of store, a [Store] is a running one.
 ///
 /// May use `core`, `figures`, `load`, `peer` and `server.client`. Used by `applications` and `cli`.
 ///

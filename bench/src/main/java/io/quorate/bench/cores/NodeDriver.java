@@ -2,6 +2,7 @@ package io.quorate.bench.cores;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.bench.figures.Runner;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -20,15 +21,15 @@ final class NodeDriver implements AutoCloseable {
     private final Writer orders;
     private final BufferedReader output;
 
-    NodeDriver(CoresOptions options, int shardCount) throws IOException {
+    NodeDriver(Runner runner, long keyCount, int shardCount) throws IOException {
         this.shardCount = shardCount;
-        folder = Files.createTempDirectory(options.folder(), "quorate-bench-");
+        folder = Files.createTempDirectory(runner.folder(), "quorate-bench-");
         process = new ProcessBuilder(
-                        options.launcher(),
+                        runner.launcher(),
                         "bench",
                         "cores",
                         "--node=" + shardCount,
-                        "--keys=" + options.keyCount(),
+                        "--keys=" + keyCount,
                         "--folder=" + folder)
                 .redirectErrorStream(true)
                 .start();

@@ -1,6 +1,7 @@
 package io.quorate.bench.costs;
 
 import io.quorate.core.command.Reply;
+import io.quorate.core.report.TextTable;
 import io.quorate.storage.UnusableStoreException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -130,16 +131,14 @@ public final class CommandCosts {
     public static void run(long elementsMax, Path folder, PrintStream out) throws IOException {
         List<List<String>> lines = new ArrayList<>();
         for (String command : COMMANDS) lines.add(new ArrayList<>(List.of("`" + command.replace("*", "") + "`")));
-        var header = new StringBuilder("| rows read + written, microseconds |");
-        var rule = new StringBuilder("| --- |");
+        List<String> heads = new ArrayList<>(List.of("rows read + written, microseconds"));
         for (long size = SMALLEST; size <= elementsMax; size *= 10) {
-            header.append(String.format(Locale.ROOT, " %,d |", size));
-            rule.append(" --- |");
+            heads.add(String.format(Locale.ROOT, "%,d", size));
             measure(size, folder, lines);
         }
-        out.println(header);
-        out.println(rule);
-        for (List<String> line : lines) out.println("| " + String.join(" | ", line) + " |");
+        var table = new TextTable(heads.toArray(String[]::new));
+        for (List<String> line : lines) table.add(line.toArray());
+        out.print(table.markdown());
     }
 
     private static void measure(long size, Path folder, List<List<String>> lines) throws IOException {

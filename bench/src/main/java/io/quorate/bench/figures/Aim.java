@@ -1,126 +1,132 @@
 package io.quorate.bench.figures;
 
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 
-/// A target for Quorate in one row.
+/// A target for the first store of a row.
 ///
-/// @param peer the server to compare with; empty if the bound is not relative
+/// @param peer the store to compare with; empty if the bound is not relative
 /// @param bound for a relative target, times the peer's figure
-/// @param <P> names a server
-public record Aim<P>(Kind kind, Optional<P> peer, double bound) {
-    /// The figure that a target is about.
-    public enum Kind {
-        /// Operations per second.
-        RATE,
-        /// As [#RATE], beside another build; the interval has to reach the bound.
-        NO_LOSS,
-        /// The 99th percentile of latency.
-        P99,
-        /// As [#P99], in milliseconds.
-        P99_MILLIS,
-        /// The 99.9th percentile of latency.
-        P999,
+/// @param isBinding false if a miss is shown, but does not fail the run
+public record Aim(Figure figure, Optional<String> peer, Relation relation, double bound, boolean isBinding) {
+    /// The figure of a reading that a target is about.
+    public enum Figure {
+        /// The value of the samples.
+        VALUE("", "", Sample::value),
+        /// The highest value of the samples.
+        LONGEST("longest ", "", Sample::value),
+        P99("p99 ", "ms", sample -> sample.p99Micros() / 1e3),
+        P999("p99.9 ", "ms", sample -> sample.latency().p999Micros() / 1e3),
         /// Seconds of processor time of all nodes for a million operations.
-        CPU,
-        /// As [#CPU], beside a peer's.
-        CPU_RATIO,
-        /// Memory, in megabytes of 10^6 bytes.
-        RESIDENT
+        CPU("CPU ", "s/M", Sample::cpuSecondsPerMillion);
+
+        private final String label;
+        private final String unit;
+
+        @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
+        final ToDoubleFunction<Sample> ofSample;
+
+        /// @param unit empty for the unit of the reading
+        Figure(String label, String unit, ToDoubleFunction<Sample> ofSample) {
+            this.label = label;
+            this.unit = unit;
+            this.ofSample = ofSample;
+        }
+    }
+
+    /// How the figure has to relate to the bound.
+    public enum Relation {
+        AT_LEAST,
+        AT_MOST,
+        BELOW,
+        /// See [Estimate#isNoLoss].
+        NO_LOSS,
+        /// At most the bound. Only a whole interval above it is a miss, and only a whole one below it a
+        /// success.
+        NOT_CLEARLY_ABOVE
+    }
+
+    /// The result of a target, as the table shows it.
+    record Verdict(String figure, String target, boolean isMissed) {}
+
+    public static Aim of(Figure figure, Relation relation, double bound) {
+        return new Aim(figure, Optional.empty(), relation, bound, true);
+    }
+
+    public static Aim atLeast(double value) {
+        return of(Figure.VALUE, Relation.AT_LEAST, value);
+    }
+
+    public static Aim atMost(double value) {
+        return atMost(Figure.VALUE, value);
+    }
+
+    public static Aim atMost(Figure figure, double bound) {
+        return of(figure, Relation.AT_MOST, bound);
+    }
+
+    public static Aim below(double value) {
+        return of(Figure.VALUE, Relation.BELOW, value);
     }
 
     /// At least this many times a peer's operations per second.
-    public static <P> Aim<P> rate(P peer, double times) {
-        return new Aim<>(Kind.RATE, Optional.of(peer), times);
+    public static Aim rate(String peer, double times) {
+        return atLeast(times).times(peer);
     }
 
-    /// No fewer operations per second than another build; see [Estimate#isNoLoss].
-    public static <P> Aim<P> noLoss(P build) {
-        return new Aim<>(Kind.NO_LOSS, Optional.of(build), Estimate.NO_LOSS);
+    /// No fewer operations per second than another build.
+    public static Aim noLoss(String build) {
+        return of(Figure.VALUE, Relation.NO_LOSS, Estimate.NO_LOSS).times(build);
     }
 
-    /// At most this many times a peer's 99th percentile of latency.
-    public static <P> Aim<P> p99(P peer, double times) {
-        return new Aim<>(Kind.P99, Optional.of(peer), times);
+    /// The same target, with the bound as a multiple of a peer's figure.
+    public Aim times(String store) {
+        return new Aim(figure, Optional.of(store), relation, bound, isBinding);
     }
 
-    /// At most this many milliseconds for the 99th percentile of latency.
-    public static <P> Aim<P> p99Millis(double millis) {
-        return new Aim<>(Kind.P99_MILLIS, Optional.empty(), millis);
+    /// The same target, but a miss does not fail the run.
+    public Aim notBinding() {
+        return new Aim(figure, peer, relation, bound, false);
     }
 
-    /// At most this many times a peer's 99.9th percentile of latency.
-    public static <P> Aim<P> p999(P peer, double times) {
-        return new Aim<>(Kind.P999, Optional.of(peer), times);
+    /// @param beside the peer's reading; unused if the bound is not relative
+    Verdict judge(Reading own, Reading beside) {
+        Estimate measured = peer.isPresent() ? own.over(beside, figure.ofSample) : absolute(own);
+        String unit = peer.isPresent() ? "x" : figure.unit.isEmpty() ? own.unit() : figure.unit;
+        String shown = peer.isPresent() ? measured.times() : Figures.amount(measured.value(), unit);
+        boolean isMet =
+                isMetBy(measured) && own.errors().isEmpty() && beside.errors().isEmpty();
+        String word = isMet ? "met" : isBinding ? "MISSED" : "missed";
+        if (Double.isNaN(measured.value())) word = "NOT MEASURED";
+        if (relation == Relation.NOT_CLEARLY_ABOVE) {
+            shown += Figures.range(measured.low(), measured.high(), unit);
+            if (isMet && measured.high() > bound) word = "unclear: measure longer";
+        }
+        return new Verdict(figure.label + shown, figure.label + target(unit) + " " + word, isBinding && !isMet);
     }
 
-    /// At most this many seconds of processor time of all nodes for a million operations.
-    public static <P> Aim<P> cpu(double seconds) {
-        return new Aim<>(Kind.CPU, Optional.empty(), seconds);
+    private Estimate absolute(Reading own) {
+        if (relation == Relation.NOT_CLEARLY_ABOVE) return Estimate.median(own.all(figure.ofSample));
+        return Estimate.of(figure == Figure.LONGEST ? own.max(figure.ofSample) : own.median(figure.ofSample));
     }
 
-    /// At most this many times a peer's processor time for a million operations.
-    public static <P> Aim<P> cpu(P peer, double times) {
-        return new Aim<>(Kind.CPU_RATIO, Optional.of(peer), times);
-    }
-
-    /// Less than this much memory.
-    ///
-    /// @param megabytes of 10^6 bytes
-    public static <P> Aim<P> resident(double megabytes) {
-        return new Aim<>(Kind.RESIDENT, Optional.empty(), megabytes);
-    }
-
-    /// The target as the table shows it.
-    public String text() {
-        String number = Figures.plain(bound);
-        return switch (kind) {
-            case RATE -> ">= " + number + "x";
-            case NO_LOSS -> "no loss";
-            case P99 -> "p99 <= " + number + "x";
-            case P99_MILLIS -> "p99 <= " + number + " ms";
-            case P999 -> "p99.9 <= " + number + "x";
-            case CPU -> "CPU <= " + number + " s/M";
-            case CPU_RATIO -> "CPU <= " + number + "x";
-            case RESIDENT -> "< " + number + " MB";
-        };
-    }
-
-    /// The measured figure under a load, in the unit of the target.
-    ///
-    /// @param beside the peer's windows; Quorate's own if no peer is needed
-    /// @return NaN for memory, which is not measured under a load
-    public Estimate measured(Series quorate, Series beside) {
-        return switch (kind) {
-            case RATE, NO_LOSS -> quorate.over(beside, Sample::perSecond);
-            case P99 -> quorate.over(beside, Sample::p99Micros);
-            case P99_MILLIS -> Estimate.of(quorate.median(Sample::p99Micros) / 1_000);
-            case P999 -> quorate.over(beside, Sample::p999Micros);
-            case CPU -> Estimate.of(quorate.median(Sample::cpuSecondsPerMillion));
-            case CPU_RATIO -> quorate.over(beside, Sample::cpuSecondsPerMillion);
-            case RESIDENT -> Estimate.of(Double.NaN);
-        };
-    }
-
-    /// A measured figure as the table shows it.
-    public String figure(Estimate measured) {
-        return switch (kind) {
-            case RATE, NO_LOSS -> measured.times();
-            case P99 -> "p99 " + measured.times();
-            case P99_MILLIS -> Figures.figure("p99 %.1f ms", measured.value());
-            case P999 -> "p99.9 " + measured.times();
-            case CPU -> "CPU " + Figures.threeDigits(measured.value()) + " s/M";
-            case CPU_RATIO -> "CPU " + measured.times();
-            case RESIDENT -> Figures.figure("%.0f MB", measured.value());
-        };
-    }
-
-    /// True if a measured figure meets the target.
-    public boolean isMetBy(Estimate measured) {
-        return switch (kind) {
-            case RATE -> measured.value() >= bound;
+    private boolean isMetBy(Estimate measured) {
+        return switch (relation) {
+            case AT_LEAST -> measured.value() >= bound;
+            case AT_MOST -> measured.value() <= bound;
+            case BELOW -> measured.value() < bound;
             case NO_LOSS -> measured.isNoLoss();
-            case P99, P99_MILLIS, P999, CPU, CPU_RATIO -> measured.value() <= bound;
-            case RESIDENT -> measured.value() < bound;
+            case NOT_CLEARLY_ABOVE -> measured.low() <= bound;
+        };
+    }
+
+    private String target(String unit) {
+        String amount = Figures.plain(bound) + Figures.suffix(unit);
+        return switch (relation) {
+            case AT_LEAST -> ">= " + amount;
+            case AT_MOST, NOT_CLEARLY_ABOVE -> "<= " + amount;
+            case BELOW -> "< " + amount;
+            case NO_LOSS -> "no loss";
         };
     }
 }

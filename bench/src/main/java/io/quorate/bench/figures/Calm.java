@@ -28,22 +28,24 @@ public final class Calm {
     public static void await(Collection<ServerProcess> servers, int allowances) throws IOException {
         Duration before = cpuTime(servers);
         for (int step = 0; step < STEPS_MAX && !servers.isEmpty(); step++) {
-            sleep();
+            sleep(STEP);
             Duration now = cpuTime(servers);
             if (Sample.seconds(now.minus(before)) <= allowances * CORES_MAX * Sample.seconds(STEP)) return;
             before = now;
         }
     }
 
-    private static Duration cpuTime(Collection<ServerProcess> servers) throws IOException {
+    /// The processor time of some servers so far.
+    public static Duration cpuTime(Collection<ServerProcess> servers) throws IOException {
         Duration sum = Duration.ZERO;
         for (ServerProcess server : servers) sum = sum.plus(server.cpuTime());
         return sum;
     }
 
-    private static void sleep() throws IOException {
+    /// Sleeps. An interrupt ends the benchmark like any other failure.
+    public static void sleep(Duration time) throws IOException {
         try {
-            Thread.sleep(STEP);
+            Thread.sleep(time);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

@@ -17,8 +17,11 @@ public record Estimate(double value, double low, double high) {
     /// The quantile that leaves 2.5 % on each side of the interval.
     private static final double QUANTILE = 0.975;
 
+    /// Standard errors on each side of the interval of a normal distribution.
+    private static final double ERRORS = 1.96;
+
     /// A figure without an interval.
-    public static Estimate of(double value) {
+    static Estimate of(double value) {
         return new Estimate(value, Double.NaN, Double.NaN);
     }
 
@@ -37,6 +40,16 @@ public record Estimate(double value, double low, double high) {
         double t = new TDistribution(pairs - 1).inverseCumulativeProbability(QUANTILE);
         double margin = t * logs.getStandardDeviation() / Math.sqrt(pairs);
         return new Estimate(Math.exp(mean), Math.exp(mean - margin), Math.exp(mean + margin));
+    }
+
+    /// The median of some figures, at least one. The number of figures below the true median is binomial,
+    /// whatever their distribution, which gives the interval.
+    public static Estimate median(List<Double> figures) {
+        int count = figures.size();
+        double[] sorted =
+                figures.stream().mapToDouble(Double::doubleValue).sorted().toArray();
+        int rank = (int) Math.max(0, (count - ERRORS * Math.sqrt(count)) / 2 - 1);
+        return new Estimate((sorted[(count - 1) / 2] + sorted[count / 2]) / 2, sorted[rank], sorted[count - 1 - rank]);
     }
 
     /// True if the figure has an interval, and that is not within [#TOLERANCE]. The upper end is the farther one.

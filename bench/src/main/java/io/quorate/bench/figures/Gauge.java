@@ -31,20 +31,14 @@ public final class Gauge implements LoadGenerator.WindowListener {
 
     @Override
     public void opened() throws IOException {
-        serverCpu = cpuTime();
+        serverCpu = Calm.cpuTime(servers);
         machineCpu = CpuTime.ofMachine();
     }
 
     @Override
     public void closed() throws IOException {
-        serverCpu = cpuTime().minus(serverCpu);
+        serverCpu = Calm.cpuTime(servers).minus(serverCpu);
         machineCpu = CpuTime.ofMachine().minus(machineCpu);
-    }
-
-    private Duration cpuTime() throws IOException {
-        Duration sum = Duration.ZERO;
-        for (ServerProcess server : servers) sum = sum.plus(server.cpuTime());
-        return sum;
     }
 
     /// The measurements of the window, once it is closed.

@@ -10,20 +10,21 @@ import java.util.stream.Stream;
 
 /// Describes the machine of the measurement, and pins threads to its cores.
 public final class Machine {
+    /// Counted before a thread is pinned, which then sees only one.
+    public static final int CORES = Runtime.getRuntime().availableProcessors();
+
     private static final int TASKSET_SECONDS = 10;
 
     private Machine() {}
 
     /// Processor, memory, kernel, Java, and the file system under a folder.
-    ///
-    /// @param cores number of cores, given by the caller because a pinned thread sees only one
-    public static String describe(int cores, Path folder) throws IOException {
+    public static String describe(Path folder) throws IOException {
         long kilobytes =
                 Long.parseLong(field("/proc/meminfo", "MemTotal").orElse("0").replaceAll("\\D", ""));
         return String.format(
                 Locale.ROOT,
                 "%d cores (%s), %.0f GiB, %s %s, Java %s, data on %s",
-                cores,
+                CORES,
                 field("/proc/cpuinfo", "model name").orElse(System.getProperty("os.arch")),
                 kilobytes / 1024.0 / 1024.0,
                 System.getProperty("os.name"),

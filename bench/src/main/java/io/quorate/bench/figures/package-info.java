@@ -1,8 +1,9 @@
-/// Measurements of any server: windows, the machine, and tables for them.
+/// The runner of all benchmarks: rows and stores give readings, and readings one table.
 ///
-/// [Rounds] alternates the windows of a comparison, and [Estimate] gives their ratio with its interval.
+/// Begin at [Runner]. A [Reading] has a [Sample] for each window, and an [Aim] is a target for it. [Rounds]
+/// alternates the windows of a comparison, and [Estimate] gives their ratio with its interval.
 ///
-/// May use `load` and `peer`. Used by `aging`, `single` and `cluster`.
+/// May use `core.report`, `load` and `peer`. Used by each benchmark.
 @NullMarked
 package io.quorate.bench.figures;
 

@@ -3,20 +3,21 @@ package io.quorate.bench.headline;
 import io.quorate.bench.applications.ApplicationsBenchmark;
 import io.quorate.bench.applications.ApplicationsOptions;
 import io.quorate.bench.cluster.ClusterBenchmark;
-import io.quorate.bench.cluster.ClusterOptions;
+import io.quorate.bench.figures.Benchmark;
 import io.quorate.bench.figures.Machine;
+import io.quorate.bench.figures.Plan;
 import io.quorate.bench.figures.Reading;
 import io.quorate.bench.figures.Rounds;
+import io.quorate.bench.figures.Runner;
 import io.quorate.bench.peer.ServerCommand;
-import io.quorate.bench.single.PeerBenchmark;
 import io.quorate.bench.single.SingleNodeBenchmark;
-import io.quorate.bench.single.SingleNodeOptions;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Runs the published rows of four benchmarks, and writes their figures into the manual.
@@ -53,18 +54,21 @@ public record HeadlineBenchmark(String launcher, String commit, Path folder) {
         var pages = new Pages(checkout());
         pages.check();
         String peers = Versions.ofPeers();
-        List<String> missing = applications(progress).missing();
-        if (!missing.isEmpty()) throw new IOException("applications are missing. " + String.join("; ", missing));
-        new ClusterBenchmark(ofThreeNodes()).buildClients();
+        Map<String, String> missing = ApplicationsBenchmark.missing(scripts(), Section.APPLICATIONS.rows());
+        if (!missing.isEmpty()) throw new IOException("applications are missing: " + missing);
+        ClusterBenchmark.buildClients(launcher);
 
         long began = System.nanoTime();
         List<Reading> readings = new ArrayList<>();
         for (Section section : Section.values()) {
-            readings.addAll(measure(section, report, progress));
+            var runner = new Runner(launcher, folder, false, report, progress);
+            if (!runner.run(benchmark(section, runner)) && section == Section.APPLICATIONS)
+                throw new IOException("an application has failed: the report above has the cause. No page is changed");
+            readings.addAll(runner.readings());
             new Results(readings).check(section);
         }
         var results = new Results(readings);
-        String setting = "- Machine: " + Machine.describe(Runtime.getRuntime().availableProcessors(), folder) + ".\n"
+        String setting = "- Machine: " + Machine.describe(folder) + ".\n"
                 + "- Stores: Quorate at commit " + commit + ", " + peers + ".\n"
                 + "- The run took " + Math.round((System.nanoTime() - began) / 60e9) + " minutes.\n";
         report.println("\n" + setting + "\n" + results.summary());
@@ -72,84 +76,47 @@ public record HeadlineBenchmark(String launcher, String commit, Path folder) {
         report.println("Written: " + String.join(", ", Pages.README, Pages.PERFORMANCE, Pages.CHART));
     }
 
-    private List<Reading> measure(Section section, PrintStream report, PrintStream progress)
-            throws IOException, InterruptedException {
+    private Benchmark benchmark(Section section, Runner runner) {
+        Plan plan = switch (section) {
+            case SINGLE -> plan(section, WINDOW, WARM_UP);
+            case PEERS -> plan(section, PEERS_WINDOW, PEERS_WARM_UP);
+            case CLUSTER, APPLICATIONS -> plan(section, WINDOW, CLUSTER_WARM_UP);
+        };
         return switch (section) {
-            case SINGLE -> {
-                var benchmark = new SingleNodeBenchmark(ofOneNode(section));
-                benchmark.run(report, progress);
-                yield benchmark.readings();
-            }
-            case PEERS -> {
-                var benchmark = new PeerBenchmark(ofOneNode(section), PEER_KEYS);
-                benchmark.run(report, progress);
-                yield benchmark.readings();
-            }
-            case CLUSTER -> {
-                var benchmark = new ClusterBenchmark(ofThreeNodes());
-                benchmark.run(report, progress);
-                yield benchmark.readings();
-            }
-            case APPLICATIONS -> {
-                ApplicationsBenchmark benchmark = applications(progress);
-                if (!benchmark.run(report))
-                    throw new IOException(
-                            "an application has failed: the report above has the cause. No page is changed");
-                yield benchmark.readings();
-            }
+            case SINGLE, PEERS ->
+                new SingleNodeBenchmark(
+                        runner,
+                        plan,
+                        new SingleNodeBenchmark.Setup(
+                                ServerCommand.quorate(launcher),
+                                Optional.of(ServerCommand.REDIS),
+                                RESIDENT_KEYS,
+                                PEER_KEYS,
+                                false));
+            case CLUSTER ->
+                new ClusterBenchmark(runner, plan, new ClusterBenchmark.Setup(Optional.empty(), 3, 0, true, KILLS));
+            case APPLICATIONS ->
+                new ApplicationsBenchmark(
+                        runner,
+                        new ApplicationsOptions(
+                                scripts(),
+                                launcher,
+                                Optional.empty(),
+                                "redis-server",
+                                List.of(),
+                                plan,
+                                CLUSTER_WARM_UP,
+                                0,
+                                folder));
         };
     }
 
-    private SingleNodeOptions ofOneNode(Section section) {
-        return new SingleNodeOptions(
-                Optional.of(ServerCommand.REDIS),
-                Optional.of(ServerCommand.quorate(launcher)),
-                ROUNDS,
-                section == Section.PEERS ? PEERS_WINDOW : WINDOW,
-                section == Section.PEERS ? PEERS_WARM_UP : WARM_UP,
-                KEYS,
-                VALUE_BYTES,
-                RESIDENT_KEYS,
-                section.rows(),
-                false,
-                false,
-                folder);
+    private static Plan plan(Section section, Duration window, Duration warmUp) {
+        return new Plan(ROUNDS, window, warmUp, KEYS, VALUE_BYTES, section.rows());
     }
 
-    private ClusterOptions ofThreeNodes() {
-        return new ClusterOptions(
-                launcher,
-                Optional.empty(),
-                3,
-                0,
-                true,
-                ROUNDS,
-                WINDOW,
-                CLUSTER_WARM_UP,
-                KEYS,
-                VALUE_BYTES,
-                Section.CLUSTER.rows(),
-                KILLS,
-                false,
-                folder);
-    }
-
-    private ApplicationsBenchmark applications(PrintStream progress) {
-        var timing = new ApplicationsOptions.Timing(ROUNDS, WINDOW, CLUSTER_WARM_UP, CLUSTER_WARM_UP);
-        var options = new ApplicationsOptions(
-                checkout().resolve("bench/applications"),
-                launcher,
-                Optional.empty(),
-                "redis-server",
-                Section.APPLICATIONS.rows(),
-                List.of(),
-                timing,
-                KEYS,
-                VALUE_BYTES,
-                0,
-                false,
-                folder);
-        return new ApplicationsBenchmark(options, progress);
+    private Path scripts() {
+        return checkout().resolve("bench/applications");
     }
 
     private Path checkout() {

@@ -1,9 +1,10 @@
 package io.quorate.bench.headline;
 
 import io.quorate.bench.figures.Estimate;
-import io.quorate.bench.figures.FigureTable;
 import io.quorate.bench.figures.Figures;
 import io.quorate.bench.figures.Reading;
+import io.quorate.bench.figures.Sample;
+import io.quorate.core.report.TextTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,15 +26,18 @@ record Results(List<Reading> readings) {
 
     private void check(Line line, String store) throws IOException {
         if (find(line, store)
-                .filter(its -> !its.hasErrors() && its.windows().stream().allMatch(figure -> figure > 0))
+                .filter(its -> its.errors().isEmpty()
+                        && its.all(Sample::value).stream().allMatch(figure -> figure > 0))
                 .isEmpty())
             throw new IOException("the row '" + line.row() + "' has no sound figure of " + store
                     + ": the report above has the cause. No page is changed");
     }
 
+    /// The name of a reading's row may go on with a colon and a description.
     private Optional<Reading> find(Line line, String store) {
         return readings.stream()
-                .filter(its -> its.row().equals(line.row()) && its.store().equals(store))
+                .filter(its -> (its.row() + ":").startsWith(line.row() + ":")
+                        && its.store().equals(store))
                 .findFirst();
     }
 
@@ -47,23 +51,23 @@ record Results(List<Reading> readings) {
 
     /// Quorate's figure over that of a peer.
     Estimate ratio(Line line, Peer peer) {
-        return Estimate.ratio(own(line).windows(), of(line, peer).windows());
+        return own(line).over(of(line, peer), Sample::value);
     }
 
     /// All figures of a section. Latency and processor time are those of Quorate, then of each peer.
     String table(Section section) {
         boolean hasCosts = section != Section.APPLICATIONS;
         var table = hasCosts
-                ? new FigureTable("load", "Quorate", "compared", "p99, ms", "CPU, µs")
-                : new FigureTable("load", "Quorate", "compared");
+                ? new TextTable("load", "Quorate", "compared", "p99, ms", "CPU, µs")
+                : new TextTable("load", "Quorate", "compared");
         for (Line line : section.lines()) {
             List<String> cells = new ArrayList<>(
                     List.of(line.title(), line.unit().of(own(line).value()), compared(line)));
             if (hasCosts) {
-                cells.add(ofAll(line, its -> Figures.millis(its.p99Micros())));
-                cells.add(ofAll(line, its -> Figures.figure("%.1f", its.cpuMicros())));
+                cells.add(ofAll(line, its -> Figures.millis(its.median(Sample::p99Micros))));
+                cells.add(ofAll(line, its -> Figures.figure("%.1f", its.median(Sample::cpuSecondsPerMillion))));
             }
-            table.add(cells);
+            table.add(cells.toArray());
         }
         return table.markdown();
     }
@@ -78,7 +82,7 @@ record Results(List<Reading> readings) {
     /// Of each section the first line, the best and the worst rate, and all that is no rate. So no weak row is left
     /// out.
     String summary() {
-        var table = new FigureTable("setup", "load", "Quorate", "compared");
+        var table = new TextTable("setup", "load", "Quorate", "compared");
         for (Section section : Section.values()) {
             List<Line> ranked = section.lines().stream()
                     .filter(Line::isRate)
@@ -88,11 +92,11 @@ record Results(List<Reading> readings) {
             List<Line> chosen = List.of(section.lines().getFirst(), ranked.getFirst(), ranked.getLast());
             for (Line line : section.lines()) {
                 if (chosen.contains(line) || !line.isRate())
-                    table.add(List.of(
+                    table.add(
                             section.title,
                             line.title(),
                             line.unit().of(own(line).value()),
-                            compared(line)));
+                            compared(line));
             }
         }
         return table.markdown();

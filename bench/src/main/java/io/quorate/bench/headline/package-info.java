@@ -2,7 +2,7 @@
 ///
 /// Begin at [HeadlineBenchmark]. [Section] lists the published rows.
 ///
-/// May use `applications`, `cluster`, `figures`, `peer` and `single`. Used by `cli`.
+/// May use `applications`, `cluster`, `core.report`, `figures`, `peer` and `single`. Used by `cli`.
 @NullMarked
 package io.quorate.bench.headline;
 

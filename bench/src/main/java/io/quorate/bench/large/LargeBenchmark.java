@@ -1,10 +1,13 @@
 package io.quorate.bench.large;
 
-import static io.quorate.bench.figures.Figures.figure;
-
-import io.quorate.bench.figures.FigureTable;
-import io.quorate.bench.figures.Figures;
-import io.quorate.bench.figures.Machine;
+import io.quorate.bench.figures.Aim;
+import io.quorate.bench.figures.Benchmark;
+import io.quorate.bench.figures.Gauge;
+import io.quorate.bench.figures.Options;
+import io.quorate.bench.figures.Reading;
+import io.quorate.bench.figures.Rounds;
+import io.quorate.bench.figures.Runner;
+import io.quorate.bench.figures.Sample;
 import io.quorate.bench.load.KeySpace;
 import io.quorate.bench.load.LoadGenerator;
 import io.quorate.bench.load.LoadPlan;
@@ -17,18 +20,19 @@ import io.quorate.bench.peer.ServerCommand;
 import io.quorate.bench.peer.ServerProcess;
 import java.io.File;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /// Fills the servers, and then gives each as many reads as writes of random keys. They take turns, so that a change in
 /// the machine's speed meets both. The one that waits is frozen: it would catch up on its compactions, and hide a
 /// decline.
-public final class LargeBenchmark {
+public final class LargeBenchmark implements Benchmark {
     private static final int CONNECTIONS = 50;
     private static final int PIPELINE = 16;
     private static final int VALUE_BYTES = 100;
@@ -40,100 +44,116 @@ public final class LargeBenchmark {
     /// Memory of Kvrocks beside its block cache: four write buffers of 64 MiB, and the process.
     private static final long KVROCKS_OTHER_BYTES = 384L << 20;
 
-    private final LargeOptions options;
-    private final KeySpace keys;
-    private final PrintStream out;
+    private static final int MEGABYTES_MIN = 1_000;
+    private static final String ROW = "GET and SET";
 
-    public LargeBenchmark(LargeOptions options, PrintStream out) {
-        this.options = options;
-        this.out = out;
-        keys = KeySpace.of(options.keyCount());
+    private final Runner runner;
+    private final KeySpace keys;
+    private final long memoryBytes;
+    private final Duration window;
+
+    /// @param megabytes memory of each server
+    /// @param minutes length of each server's mixed load
+    public LargeBenchmark(Runner runner, long keyCount, int megabytes, double minutes) {
+        Options.atLeast("--keys", (double) keyCount, 1);
+        Options.atLeast("--megabytes", megabytes, MEGABYTES_MIN);
+        Options.atLeast("--minutes", minutes, 0.02);
+        this.runner = runner;
+        keys = KeySpace.of(keyCount);
+        memoryBytes = megabytes * 1_000_000L;
+        window = Duration.ofSeconds(Math.round(minutes * 60)).dividedBy(WINDOW_COUNT);
     }
 
-    /// @return true if Quorate has no errors, does not decline, and is level with Kvrocks if that is installed
-    public boolean run() throws IOException, InterruptedException {
-        out.println(Machine.describe(Runtime.getRuntime().availableProcessors(), options.folder()));
-        out.println(options.keyCount() + " keys with values of " + VALUE_BYTES + " bytes, " + CONNECTIONS
+    @Override
+    public void run() throws IOException, InterruptedException {
+        runner.note(keys.count() + " keys with values of " + VALUE_BYTES + " bytes, " + CONNECTIONS
                 + " connections with pipelines of " + PIPELINE + ", no syncs. Each server has "
-                + options.memoryBytes() / 1_000_000 + " MB, and the page cache of this machine.");
-        ServerCommand quorate = ServerCommand.quorate(options.launcher()).withMemory(options.memoryBytes());
-        try (var own = start(quorate)) {
-            if (!ServerCommand.isInstalled("kvrocks")) {
-                out.println("kvrocks: left out; put it on the path (micromamba create -p DIR -c conda-forge kvrocks)");
-                return report(measure(List.of(own)));
+                + memoryBytes / 1_000_000 + " MB, and the page cache of this machine.");
+        List<ServerCommand> commands = new ArrayList<>();
+        commands.add(ServerCommand.quorate(runner.launcher()).withMemory(memoryBytes));
+        List<String> cache =
+                List.of("--rocksdb.block_cache_size", Long.toString((memoryBytes - KVROCKS_OTHER_BYTES) >> 20));
+        if (ServerCommand.isInstalled("kvrocks")) commands.add(ServerCommand.KVROCKS.with(cache));
+        else runner.note("kvrocks: left out; put it on the path (micromamba create -p DIR -c conda-forge kvrocks)");
+        List<Side> sides = new ArrayList<>();
+        try {
+            SequencedMap<String, Runner.Window> windows = new LinkedHashMap<>();
+            for (ServerCommand command : commands) {
+                sides.add(new Side(ServerProcess.start(command, Durability.BUFFERED, runner.folder())));
+                runner.note(command.name() + ": " + sides.getLast().server.version() + " (" + command + ")");
+                sides.getLast().fill();
+                windows.put(command.name(), sides.getLast()::takeTurn);
             }
-            long cacheMebibytes = (options.memoryBytes() - KVROCKS_OTHER_BYTES) >> 20;
-            List<String> cache = List.of("--rocksdb.block_cache_size", Long.toString(cacheMebibytes));
-            try (var peer = start(ServerCommand.KVROCKS.with(cache))) {
-                return report(measure(List.of(own, peer)));
+            List<Aim> aims = List.of(Aim.rate(ServerCommand.KVROCKS.name(), 1));
+            List<Reading> readings = runner.compare(ROW, Rounds.exactly(WINDOW_COUNT), windows, aims);
+            for (int i = 0; i < sides.size(); i++) sides.get(i).report(readings.get(i));
+        } finally {
+            for (Side side : sides) {
+                side.server.thaw();
+                side.server.close();
             }
         }
-    }
-
-    private ServerProcess start(ServerCommand command) throws IOException {
-        out.println(command.name() + ": " + command);
-        return ServerProcess.start(command, Durability.BUFFERED, options.folder());
     }
 
     /// A server and the figures of its turns.
-    private static final class Side {
-        final ServerProcess server;
-        final long writtenBefore;
-        final List<LoadResult> windows = new ArrayList<>();
-        long residentBytes;
+    private final class Side {
+        private final ServerProcess server;
+        private long writtenBefore;
+        private long requestCount;
 
-        Side(ServerProcess server) throws IOException {
+        /// The most memory at the end of a window.
+        private long residentBytes;
+
+        Side(ServerProcess server) {
             this.server = server;
+        }
+
+        void fill() throws IOException {
+            runner.note(server.name() + ", fill by MSET: "
+                    + LoadGenerator.fillByMset(server.address(), keys, VALUE_BYTES, CONNECTIONS)
+                            .summary());
             writtenBefore = writtenBytes(server);
+            server.freeze();
         }
 
-        LongRun result() throws IOException {
-            long written = writtenBytes(server) - writtenBefore;
-            return new LongRun(server.name(), windows, sizeOf(server.data().toFile()), written, residentBytes);
+        Sample takeTurn(int round) throws IOException {
+            Workload mixed = Workload.mixed(Request.get(), Request.set(VALUE_BYTES), 0.5);
+            var plan = new LoadPlan(
+                    List.of(Share.all(server.address(), keys)),
+                    keys,
+                    mixed,
+                    CONNECTIONS,
+                    PIPELINE,
+                    Duration.ZERO,
+                    window,
+                    round + 1);
+            var gauge = new Gauge(List.of(server));
+            server.thaw();
+            LoadResult result = LoadGenerator.run(plan, gauge);
+            server.freeze();
+            requestCount += result.operations();
+            residentBytes = Math.max(residentBytes, server.residentBytes());
+            return gauge.sample(result);
         }
-    }
 
-    private List<LongRun> measure(List<ServerProcess> servers) throws IOException {
-        List<Side> sides = new ArrayList<>();
-        try {
-            for (ServerProcess server : servers) {
-                out.println(server.version());
-                fill(server);
-                sides.add(new Side(server));
-                server.freeze();
-            }
-            for (int window = 1; window <= WINDOW_COUNT; window++) {
-                for (Side side : sides) takeTurn(side, window);
-            }
-            List<LongRun> runs = new ArrayList<>();
-            for (Side side : sides) runs.add(side.result());
-            return runs;
-        } finally {
-            for (ServerProcess server : servers) server.thaw();
+        void report(Reading load) throws IOException {
+            List<Double> rates = load.all(Sample::value);
+            add("last quarter / first", firstQuarter(rates.reversed()) / firstQuarter(rates), "x", Aim.atLeast(STEADY));
+            add("on disk", sizeOf(server.data().toFile()) / 1e6, "MB");
+            add("written for a request", (double) (writtenBytes(server) - writtenBefore) / requestCount, "bytes");
+            add("resident", residentBytes / 1e6, "MB");
         }
-    }
 
-    private void takeTurn(Side side, int window) throws IOException {
-        var plan = new LoadPlan(
-                List.of(Share.all(side.server.address(), keys)),
-                keys,
-                Workload.mixed(Request.get(), Request.set(VALUE_BYTES), 0.5),
-                CONNECTIONS,
-                PIPELINE,
-                Duration.ZERO,
-                options.length().dividedBy(WINDOW_COUNT),
-                window);
-        side.server.thaw();
-        LoadResult result = LoadGenerator.run(plan, LoadGenerator.WindowListener.NONE);
-        side.server.freeze();
-        side.windows.add(result);
-        side.residentBytes = Math.max(side.residentBytes, side.server.residentBytes());
-        out.println("  " + window + ", " + side.server.name() + ": " + result.summary());
-    }
+        private static double firstQuarter(List<Double> rates) {
+            return rates.stream()
+                    .limit(WINDOW_COUNT / 4)
+                    .mapToDouble(Double::doubleValue)
+                    .sum();
+        }
 
-    private void fill(ServerProcess server) throws IOException {
-        LoadResult result = LoadGenerator.fillByMset(server.address(), keys, VALUE_BYTES, CONNECTIONS);
-        out.println("  fill by MSET: " + result.summary());
+        private void add(String row, double value, String unit, Aim... aims) {
+            runner.add(Reading.of(row, server.name(), unit, List.of(value)), aims);
+        }
     }
 
     private static long writtenBytes(ServerProcess server) throws IOException {
@@ -150,33 +170,5 @@ public final class LargeBenchmark {
         return within == null
                 ? file.length()
                 : Stream.of(within).mapToLong(LargeBenchmark::sizeOf).sum();
-    }
-
-    private boolean report(List<LongRun> runs) {
-        var table = new FigureTable(
-                "server",
-                "/s",
-                "last quarter / first",
-                "p99 ms",
-                "MB on disk",
-                "bytes written a request",
-                "MB resident",
-                "errors");
-        for (LongRun run : runs) {
-            table.add(List.of(
-                    run.server(),
-                    Figures.rate(run.perSecond()),
-                    figure("%.2f", run.lastOverFirst()),
-                    Figures.millis(run.p99Micros()),
-                    figure("%.0f", run.diskBytes() / 1e6),
-                    figure("%.0f", run.writtenBytesPerRequest()),
-                    figure("%.0f", run.residentBytes() / 1e6),
-                    Long.toString(run.errorCount())));
-        }
-        out.println("\n" + table.text());
-        LongRun own = runs.getFirst();
-        double ratio = own.perSecond() / runs.getLast().perSecond();
-        if (runs.size() > 1) out.println("Quorate is at " + figure("%.2f", ratio) + " x Kvrocks; the target is 1.");
-        return own.errorCount() == 0 && own.lastOverFirst() >= STEADY && ratio >= 1;
     }
 }

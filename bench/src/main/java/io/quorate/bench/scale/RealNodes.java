@@ -1,11 +1,11 @@
 package io.quorate.bench.scale;
 
 import io.quorate.bench.cluster.LocalCluster;
+import io.quorate.bench.figures.Runner;
 import io.quorate.bench.load.KeySpace;
 import io.quorate.bench.peer.ServerCommand;
 import io.quorate.bench.peer.ThreadTimes;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -54,21 +54,21 @@ final class RealNodes {
     private final int count;
     private final LocalCluster cluster;
     private final KeySpace keys;
-    private final PrintStream progress;
+    private final Runner runner;
 
-    private RealNodes(ScaleOptions options, int count, LocalCluster cluster, PrintStream progress) {
+    private RealNodes(ScaleOptions options, int count, LocalCluster cluster, Runner runner) {
         this.options = options;
         this.count = count;
         this.cluster = cluster;
-        this.progress = progress;
+        this.runner = runner;
         keys = KeySpace.of((long) KEYS_A_NODE * count);
     }
 
-    static Usage measure(ScaleOptions options, int count, PrintStream progress) throws IOException {
+    static Usage measure(ScaleOptions options, int count, Runner runner) throws IOException {
         List<String> arguments = List.of(ServerCommand.SPREAD, "--set=cores=2");
         try (var cluster =
                 new LocalCluster(options.launcher(), options.folder(), Collections.nCopies(count, arguments))) {
-            return new RealNodes(options, count, cluster, progress).measure();
+            return new RealNodes(options, count, cluster, runner).measure();
         }
     }
 
@@ -82,11 +82,11 @@ final class RealNodes {
                 if (compilingShare(windows.getLast()) <= COMPILING_SHARE_MAX) steadyCount++;
             } catch (IOException moved) {
                 if (windows.size() + ATTEMPTS_MAX - attempt < WINDOWS) throw moved;
-                progress.println(count + " nodes: a window does not count, because " + moved.getMessage());
+                runner.progress(count + " nodes: a window does not count, because " + moved.getMessage());
             }
         }
         if (steadyCount < WINDOWS) {
-            progress.println(count + " nodes still compile, for " + Math.round(100 * compilingShare(windows.getLast()))
+            runner.progress(count + " nodes still compile, for " + Math.round(100 * compilingShare(windows.getLast()))
                     + " % as long as they work: more --warm-up-writes make them faster");
         }
 

@@ -1,5 +1,7 @@
 package io.quorate.bench.scale;
 
+import io.quorate.bench.figures.Options;
+import io.quorate.bench.figures.Sample;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,16 +29,19 @@ public record ScaleOptions(
     public ScaleOptions {
         realCounts = counts("--nodes", realCounts, 16);
         simulatedCounts = linked(counts("--simulated", simulatedCounts, 128), realCounts);
-        require(!realCounts.isEmpty() || !simulatedCounts.isEmpty(), "--nodes or --simulated", "other than 0");
-        require(rate >= 1, "--rate", "at least 1");
-        require(burst >= 1 && burst <= 1_024, "--burst", "from 1 to 1024");
-        require(warmUpWrites >= 0, "--warm-up-writes", "at least 0");
-        require(window.toMillis() >= 100, "--window", "at least 0.1");
+        Options.require(
+                !realCounts.isEmpty() || !simulatedCounts.isEmpty(), "--nodes or --simulated must be other than 0");
+        Options.atLeast("--rate", rate, 1);
+        Options.within("--burst", burst, 1, 1_024);
+        Options.atLeast("--warm-up-writes", warmUpWrites, 0);
+        Options.atLeast("--window", Sample.seconds(window), 0.1);
     }
 
     private static List<Integer> counts(String option, List<Integer> given, int max) {
         if (given.equals(List.of(0))) return List.of();
-        require(given.stream().allMatch(count -> count >= 3 && count <= max), option, "from 3 to " + max + ", or 0");
+        Options.require(
+                given.stream().allMatch(count -> count >= 3 && count <= max),
+                option + " must be from 3 to " + max + ", or 0");
         return List.copyOf(new TreeSet<>(given));
     }
 
@@ -46,9 +51,5 @@ public record ScaleOptions(
         var all = new TreeSet<>(simulated);
         all.add(real.getLast());
         return List.copyOf(all);
-    }
-
-    private static void require(boolean holds, String option, String range) {
-        if (!holds) throw new IllegalArgumentException(option + " must be " + range);
     }
 }

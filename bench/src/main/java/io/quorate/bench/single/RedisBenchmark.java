@@ -1,6 +1,8 @@
 package io.quorate.bench.single;
 
+import io.quorate.bench.figures.Plan;
 import io.quorate.bench.figures.Sample;
+import io.quorate.bench.load.LoadResult;
 import io.quorate.bench.peer.CpuTime;
 import io.quorate.bench.peer.ServerCommand;
 import io.quorate.bench.peer.ServerProcess;
@@ -13,44 +15,53 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// The load generator that comes with Redis, for a cross-check of ours.
+/// A load from the generator that comes with Redis. It uses the same keys as ours (see `KeySpace`), and does
+/// not report the 99.9th percentile.
 ///
-/// Uses the same keys (see `KeySpace`) and does not report the 99.9th percentile.
-final class RedisBenchmark {
-    private static final String PROGRAM = "redis-benchmark";
+/// @param load options and command, with spaces between their words
+/// @param test the first word of the name that the tool gives the load
+/// @param perSecond requests for each second of a window, because the tool has no time limit
+record RedisBenchmark(String load, String test, long perSecond, Duration warmUp) implements SingleNodeRow.Drive {
+    static final String PROGRAM = "redis-benchmark";
+    static final int CONNECTIONS = 50;
+    static final int PIPELINE = 16;
 
-    private RedisBenchmark() {}
+    /// The requests for Kvrocks are divided by this, or it would take nearly half of the time. So its
+    /// collections stay smaller than those of the other servers.
+    private static final int KVROCKS_PARTS = 4;
 
-    /// A run, and its longest request.
-    record Result(Sample sample, double longestMillis) {}
+    /// The warm-up of the six pipelined rows together is as long as that of the other benchmarks.
+    private static final int WARM_UP_PARTS = 6;
 
-    /// True if redis-benchmark is installed.
-    static boolean isThere() throws InterruptedException {
-        return ServerCommand.isInstalled(PROGRAM);
+    private static final int REQUESTS_MIN = CONNECTIONS * PIPELINE;
+
+    /// The load of one of our own rows, which shows the influence of the generator on the figures. It has fewer
+    /// requests
+    /// than either server can handle, so that its run is not longer than a window.
+    static RedisBenchmark crossCheck(String command, Plan plan) {
+        String load =
+                "-t " + command.toLowerCase(Locale.ROOT) + " -c 64 -P 1 -d " + plan.valueBytes() + " -r " + plan.keys();
+        return new RedisBenchmark(load, command, 40_000, Duration.ZERO);
     }
 
-    /// Sends the load of one of our rows to a server.
-    ///
-    /// @param requests number of requests to send, since the tool has no time limit
-    static Sample run(ServerProcess server, SingleNodeRow.Load row, long keys, int valueBytes, long requests)
-            throws IOException, InterruptedException {
-        String load = String.format(
-                Locale.ROOT,
-                "-t %s -c %d -P %d -d %d -r %d",
-                row.command().name().toLowerCase(Locale.ROOT),
-                row.connections(),
-                row.pipeline(),
-                valueBytes,
-                keys);
-        return run(server, load, row.command().name(), requests).sample();
+    static RedisBenchmark pipelined(String request, long keyCount, Plan plan) {
+        String load = "-c " + CONNECTIONS + " -P " + PIPELINE + " -r " + keyCount + " " + request;
+        return new RedisBenchmark(
+                load,
+                request.substring(0, request.indexOf(' ')),
+                200_000,
+                plan.warmUp().dividedBy(WARM_UP_PARTS));
     }
 
-    /// Sends any load.
-    ///
-    /// @param load options and command, with spaces between their words
-    /// @param test the first word of the name that the tool gives the load
-    static Result run(ServerProcess server, String load, String test, long requests)
-            throws IOException, InterruptedException {
+    @Override
+    public void prepare(ServerProcess server) throws IOException, InterruptedException {
+        if (warmUp.isPositive()) window(server, warmUp, 0);
+    }
+
+    @Override
+    public Sample window(ServerProcess server, Duration length, int round) throws IOException, InterruptedException {
+        int parts = server.name().equals(ServerCommand.KVROCKS.name()) ? KVROCKS_PARTS : 1;
+        long requests = Math.max(REQUESTS_MIN, perSecond * length.toMillis() / 1_000 / parts);
         Duration ownBefore = CpuTime.ofOwnChildren();
         Duration serverBefore = server.cpuTime();
         Duration machineBefore = CpuTime.ofMachine();
@@ -75,23 +86,20 @@ final class RedisBenchmark {
         int status = process.waitFor();
         double seconds = (System.nanoTime() - began) / 1e9;
         Optional<List<Double>> figures = figures(output, test);
-        if (status != 0 || figures.isEmpty()) {
-            return new Result(
-                    Sample.failed(PROGRAM + " ended with status " + status + ": " + output.strip()), Double.NaN);
-        }
+        if (status != 0 || figures.isEmpty())
+            return Sample.failed(PROGRAM + " ended with status " + status + ": " + output.strip());
+        List<Double> its = figures.get();
         double serverCpu = Sample.seconds(server.cpuTime().minus(serverBefore));
         double ownCpu = Sample.seconds(CpuTime.ofOwnChildren().minus(ownBefore));
         double machineCpu = Sample.seconds(CpuTime.ofMachine().minus(machineBefore));
-        var sample = new Sample(
-                figures.get().get(0),
-                figures.get().get(3) * 1e3,
-                figures.get().get(5) * 1e3,
-                Double.NaN,
+        return new Sample(
+                its.get(0),
+                new LoadResult.Latency(its.get(3) * 1e3, its.get(5) * 1e3, Double.NaN, its.get(6) * 1e3),
                 serverCpu * 1e6 / requests,
                 ownCpu / seconds,
                 Math.max(0, (machineCpu - serverCpu - ownCpu) / seconds),
+                new TreeMap<>(),
                 new TreeMap<>());
-        return new Result(sample, figures.get().get(6));
     }
 
     /// Extracts the figures of a test: requests per second, then average, minimum, p50, p95, p99 and maximum of the

@@ -1,8 +1,7 @@
 /// Compares one node of Quorate with one Redis, on one machine in one run, and with the targets.
 ///
-/// Begin at [SingleNodeBenchmark]. [SingleNodeRow] lists the measurements and their targets; [SingleNodeTable] prints
-/// the results. [LargeData] has the rows for millions of keys, and [CostBenchmark] the costs of TLS and of users.
-/// [PeerBenchmark] adds Valkey and Kvrocks.
+/// Begin at [SingleNodeBenchmark]. [SingleNodeRows] lists the loads and their targets, and [CostBenchmark]
+/// measures the costs of TLS and of users.
 ///
 /// May use `figures`, `load`, `peer`, `core.store`, `server.authority`, `server.client`, `server.tls` and
 /// `storage`. Used by `cli`.

@@ -1,21 +1,25 @@
 package io.quorate.bench.applications;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.quorate.bench.CapturedRunner;
+import io.quorate.bench.figures.Aim;
+import io.quorate.bench.figures.Plan;
 import io.quorate.bench.figures.Rounds;
+import io.quorate.bench.figures.Runner;
+import io.quorate.bench.figures.Sample;
 import io.quorate.bench.peer.Durability;
 import io.quorate.bench.peer.ServerCommand;
 import io.quorate.bench.peer.ServerProcess;
 import io.quorate.server.client.RespClient;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,42 +31,48 @@ class ApplicationsBenchmarkTest {
     private static final Path SCRIPTS = Path.of(System.getProperty("quorate.root"), "bench/applications");
     private static final Duration BRIEF = Duration.ofMillis(50);
 
-    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private String output = "";
 
     @TempDir
     private Path folder;
 
     @Test
-    void theTableComparesTheFirstStoreWithTheOthers() {
-        var rates = new Rates();
-        for (double rate : List.of(900.0, 100.0, 200.0)) {
-            rates.add("jobs", Layout.DEFAULT, rate);
-            rates.add("jobs", Layout.BASELINE_ONE, rate);
-            rates.add("jobs", Layout.REDIS, 2 * rate);
-        }
-        assertThat(rates.table(List.of(Layout.DEFAULT, Layout.ONE, Layout.BASELINE_ONE, Layout.REDIS))
-                        .markdown())
-                .contains("| jobs | 200 [100-900] | - |", "| - | 1.00 [1.00-1.00], no loss | 0.50 [0.50-0.50] |");
+    void aLossBesideAnotherBuildIsShownAndDoesNotFailTheRun() throws Exception {
+        var run = new CapturedRunner(folder);
+        List<Aim> aims = ApplicationsBenchmark.aims(List.of(Layout.DEFAULT, Layout.BASELINE_ONE, Layout.REDIS));
+        SequencedMap<String, Runner.Window> stores = new LinkedHashMap<>();
+        stores.put(Layout.DEFAULT.title(), _ -> Sample.of(100));
+        stores.put(Layout.BASELINE_ONE.title(), _ -> Sample.of(200));
+        stores.put(Layout.REDIS.title(), _ -> Sample.of(400));
+        run.runner.compare("jobs", Rounds.exactly(2), stores, aims);
+
+        assertThat(run.finish()).isTrue();
+        assertThat(run.report())
+                .contains(
+                        "| jobs | baseline-one | 200/s [200-200] | 0.50x [0.50-0.50] | no loss missed |",
+                        "| jobs | redis | 400/s [400-400] | 0.25x [0.25-0.25] | - |");
+        assertThat(ApplicationsBenchmark.aims(List.of(Layout.BASELINE_SPREAD, Layout.BASELINE_ONE)))
+                .isEmpty();
     }
 
     @Test
     void anUnknownRowIsRefused() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> run(SCRIPTS, "bull"))
-                .withMessageStartingWith("--only: bull (must be one of bullmq, ");
+                .isThrownBy(() -> run(SCRIPTS, "resque"))
+                .withMessageStartingWith("--only: resque (must be one of bullmq, ");
     }
 
     @Test
     void aMissingApplicationIsLeftOut() throws Exception {
         assertThat(run(folder.resolve("missing"), "celery")).isFalse();
-        assertThat(output.toString(UTF_8)).contains("celery is left out: run this command in a checkout");
+        assertThat(output).contains("celery is left out: run this command in a checkout");
     }
 
     @Test
     @Tag("batch")
     void everyApplicationRuns() throws Exception {
         boolean isGood = run(SCRIPTS, "bullmq,sidekiq,celery,index,multi,multi-32,mset,mget,set,pipe");
-        assertThat(output.toString(UTF_8)).doesNotContain("left out", "ERROR").containsPattern("Sidekiq jobs +[1-9]");
+        assertThat(output).doesNotContain("left out", "ERROR").containsPattern("Sidekiq jobs \\| redis \\| [1-9]");
         assertThat(isGood).isTrue();
     }
 
@@ -91,24 +101,15 @@ class ApplicationsBenchmarkTest {
     }
 
     private boolean run(Path scripts, String rows) throws Exception {
-        var out = new PrintStream(output, true, UTF_8);
-        return new ApplicationsBenchmark(options(scripts, rows), out).run(out);
+        var run = new CapturedRunner(folder);
+        boolean isGood = run.runner.run(new ApplicationsBenchmark(run.runner, options(scripts, rows)));
+        output = run.report();
+        return isGood;
     }
 
     private ApplicationsOptions options(Path scripts, String rows) {
-        var timing = new ApplicationsOptions.Timing(Rounds.exactly(1), BRIEF, BRIEF, BRIEF);
+        var plan = new Plan(Rounds.exactly(1), BRIEF, BRIEF, 1, 10, List.of(rows.split(",", -1)));
         return new ApplicationsOptions(
-                scripts,
-                "quorate",
-                Optional.empty(),
-                "redis-server",
-                List.of(rows.split(",", -1)),
-                List.of("redis"),
-                timing,
-                1,
-                10,
-                0,
-                false,
-                folder);
+                scripts, "quorate", Optional.empty(), "redis-server", List.of("redis"), plan, BRIEF, 0, folder);
     }
 }

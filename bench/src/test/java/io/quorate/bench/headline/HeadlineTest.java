@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.bench.figures.Reading;
+import io.quorate.bench.figures.Sample;
+import io.quorate.bench.load.LoadResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,23 +28,34 @@ class HeadlineTest {
     void measure() {
         for (Section section : Section.values()) {
             for (Line line : section.lines()) {
-                readings.add(new Reading(line.row(), Reading.QUORATE, List.of(2_000.0, 2_020.0), 1_500, 10, false));
-                for (Peer peer : line.peers())
-                    readings.add(new Reading(line.row(), peer.store, List.of(1_000.0, 1_000.0), 500, 20, false));
+                readings.add(reading(line.row(), Reading.QUORATE, 1_500, 10, 2_000, 2_020));
+                for (Peer peer : line.peers()) readings.add(reading(line.row(), peer.store, 500, 20, 1_000, 1_000));
             }
         }
+    }
+
+    private static Reading reading(String row, String store, double p99Micros, double cpu, double... rates) {
+        var latency = new LoadResult.Latency(1, p99Micros, 1, 1);
+        return new Reading(
+                row,
+                store,
+                Reading.RATE,
+                Arrays.stream(rates)
+                        .mapToObj(rate -> new Sample(rate, latency, cpu, 0, 0, new TreeMap<>(), new TreeMap<>()))
+                        .toList());
     }
 
     @Test
     void theSummaryShowsTheWeakestRow() {
         assertThat(results.summary()).doesNotContain("HSET");
-        readings.addFirst(Reading.of("peers HSET", Reading.QUORATE, 250));
+        readings.addFirst(reading("peers HSET: with a description", Reading.QUORATE, 1, 1, 250));
         assertThat(results.summary()).contains("| `HSET` | 250/s | 0.25 x Redis; 0.25 x Valkey; 0.25 x Kvrocks |");
     }
 
     @Test
     void aRowWithErrorsOrWithoutItsPeerIsRefused() throws IOException {
-        readings.addFirst(new Reading("GET 64", Reading.QUORATE, List.of(1.0), 1, 1, true));
+        readings.addFirst(
+                new Reading("GET 64", Reading.QUORATE, Reading.RATE, List.of(Sample.of(1, 1, Map.of("ERR", 1L)))));
         readings.removeIf(reading -> reading.store().equals("etcd"));
 
         results.check(Section.PEERS);

@@ -1,56 +1,29 @@
 package io.quorate.bench.scale;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import io.quorate.bench.CapturedRunner;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ScaleBenchmarkTest {
-    @Test
-    void theFitFindsTheLawBehindItsPointsAndIsReadBack() {
-        var law = new Scalability(0.8, 0.02, 0.0001);
-        Map<Integer, Double> works =
-                Stream.of(6, 9, 36, 100).collect(Collectors.toMap(nodes -> nodes, nodes -> law.workOf(nodes)));
-
-        assertThat(Scalability.parse("Fit of the universal " + Scalability.fit(works) + "\r\n"))
-                .contains(law);
-    }
 
     @Test
-    void aCostThatFallsPromisesNoMoreThanALinearGain() {
-        Scalability fit = Scalability.fit(Map.of(6, 4.0, 9, 6.5, 36, 30.0));
-
-        assertThat(fit.sigma()).isZero();
-        assertThat(fit.kappa()).isZero();
-        assertThat(Scalability.fit(Map.of(9, 6.3)).gamma()).isCloseTo(0.7, within(1e-9));
-    }
-
-    @Test
-    void aMissedMustFailsTheRunAndAMissedAimDoesNot(@TempDir Path folder) throws IOException {
-        var text = new ByteArrayOutputStream();
-        var out = new PrintStream(text, true, StandardCharsets.UTF_8);
+    void aMissedMustFailsTheRunAndAMissedAimDoesNot(@TempDir Path folder) throws Exception {
+        var met = new CapturedRunner(folder);
+        var missed = new CapturedRunner(folder);
         var options = new ScaleOptions("none", List.of(0), List.of(9, 100), 1, 1, 0, Duration.ofSeconds(1), folder);
 
-        assertThat(new ScaleBenchmark(options, new Growing(1.2), out, out).run())
+        assertThat(met.runner.run(new ScaleBenchmark(met.runner, options, new Growing(1.2))))
                 .isTrue();
-        assertThat(text.toString(StandardCharsets.UTF_8))
-                .contains("1.10 missed")
-                .doesNotContain("MISSED");
-        assertThat(new ScaleBenchmark(options, new Growing(1.6), out, out).run())
+        assertThat(met.report()).contains("<= 1.1x missed").doesNotContain("MISSED");
+        assertThat(missed.runner.run(new ScaleBenchmark(missed.runner, options, new Growing(1.6))))
                 .isFalse();
-        assertThat(text.toString(StandardCharsets.UTF_8)).contains("1.50 MISSED");
+        assertThat(missed.report()).contains("<= 1.5x MISSED");
     }
 
     @Test

@@ -1,14 +1,11 @@
 package io.quorate.bench.single;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.bench.CapturedRunner;
+import io.quorate.bench.figures.Plan;
 import io.quorate.bench.figures.Rounds;
 import io.quorate.bench.peer.ServerCommand;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,31 +20,24 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("batch")
 class CostBenchmarkTest {
     @Test
-    void loadsOverTlsAndAsAUserGetTheirRepliesAndLeaveNoFiles(@TempDir Path folder) throws IOException {
-        var options = new SingleNodeOptions(
-                Optional.of(ServerCommand.REDIS),
-                Optional.empty(),
+    void loadsOverTlsAndAsAUserGetTheirRepliesAndLeaveNoFiles(@TempDir Path folder) throws Exception {
+        // With values of 2,000 bytes, the replies to a pipeline span several records.
+        var plan = new Plan(
                 Rounds.exactly(1),
                 Duration.ofMillis(20),
                 Duration.ZERO,
                 100,
-                // The replies to a pipeline span several records.
                 2_000,
-                50,
-                List.of("TLS GET 64 pipeline", "ACL SET"),
-                true,
-                false,
-                folder);
-        var report = new ByteArrayOutputStream();
+                List.of("TLS GET 64 pipeline", "ACL SET"));
+        var setup = new SingleNodeBenchmark.Setup(ServerCommand.REDIS, Optional.empty(), 50, 1, false);
+        var run = new CapturedRunner(folder);
 
-        boolean isGood = new SingleNodeBenchmark(options)
-                .run(
-                        new PrintStream(report, true, UTF_8),
-                        new PrintStream(OutputStream.nullOutputStream(), true, UTF_8));
+        boolean isGood = run.runner.run(new SingleNodeBenchmark(run.runner, plan, setup));
 
-        assertThat(report.toString(UTF_8))
-                .containsPattern("\\| TLS GET 64 pipeline 16 \\| redis \\| [0-9.]+[kM]? \\| [0-9.]+[kM]? \\|")
-                .contains("| ACL SET buffered 64 | redis |")
+        assertThat(run.report())
+                .containsPattern("\\| TLS GET 64 pipeline 16, redis \\| with \\| [0-9.]+[kM]?/s \\|")
+                .containsPattern("\\| TLS GET 64 pipeline 16, redis \\| without \\| [0-9.]+[kM]?/s \\|")
+                .contains("| ACL SET buffered 64, redis: cost | redis |")
                 .doesNotContain("p50");
         assertThat(isGood).isTrue();
         assertThat(folder).isEmptyDirectory();

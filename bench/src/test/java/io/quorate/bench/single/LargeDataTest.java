@@ -12,14 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("batch")
 class LargeDataTest {
-    @Test
-    void onlyMillionsOfKeysHaveTheRows() {
-        assertThat(new LargeData(100_000).rows()).isEmpty();
-        assertThat(new LargeData(5_000_000).rows())
-                .extracting(SingleNodeRow::name)
-                .contains(LargeData.PIPELINED_READS)
-                .allMatch(name -> name.startsWith("large "));
-    }
 
     @Test
     void quorateGetsTheMemoryOfRedisOrTwoGigabytes() {

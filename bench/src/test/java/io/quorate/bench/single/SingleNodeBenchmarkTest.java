@@ -3,13 +3,12 @@ package io.quorate.bench.single;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.bench.CapturedRunner;
 import io.quorate.bench.ChildServer;
+import io.quorate.bench.figures.Plan;
 import io.quorate.bench.figures.Rounds;
 import io.quorate.bench.peer.ServerCommand;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,72 +26,53 @@ class SingleNodeBenchmarkTest {
     @TempDir
     Path folder;
 
-    private final ByteArrayOutputStream report = new ByteArrayOutputStream();
-    private final ByteArrayOutputStream progress = new ByteArrayOutputStream();
-
     @Test
-    void bothServersAreMeasuredInTurnAndCompared() throws IOException {
-        run(Optional.of(ChildServer.command("one")), Optional.of(ChildServer.command("two")), "GET 64", "RSS");
+    void bothServersAreMeasuredInTurnAndCompared() throws Exception {
+        var run = new CapturedRunner(folder);
+        run(run, ChildServer.command("quorate"), Optional.of(ChildServer.command("redis")), "GET 64", "RSS");
 
-        assertThat(text(progress).lines().map(line -> line.replaceAll(":.*", "")))
-                .containsSequence("GET 64, one", "GET 64, two", "GET 64, two", "GET 64, one")
-                .contains("RSS after 50 keys, one", "RSS after 50 keys, two");
-        assertThat(text(report))
-                .contains("- one: redis_version:0.0.0 (")
-                .contains("- two: redis_version:0.0.0 (")
-                .contains("100 keys of 16 bytes")
-                .contains("| row | one /s |")
-                .containsPattern("\\| GET 64 \\| [0-9.]+k? \\[.*x \\[.*\\] \\| >= 1x; p99 <= 1.5x; CPU <= 9 s/M \\| ")
-                .containsPattern("\\| RSS after 50 keys \\| \\d+ MB \\|")
+        assertThat(run.progress().lines().map(line -> line.replaceAll(":.*", "")))
+                .containsSequence("GET 64, quorate", "GET 64, redis", "GET 64, redis", "GET 64, quorate")
+                .contains("RSS after 50 keys, quorate", "RSS after 50 keys, redis");
+        assertThat(run.report())
+                .contains("- quorate: redis_version:0.0.0 (", "- redis: redis_version:0.0.0 (", "100 keys")
+                .containsPattern("\\| GET 64 \\| quorate \\| [0-9.]+k?/s \\[.*\\| CPU <= 9 s/M ")
+                .containsPattern("\\| GET 64 \\| redis \\| [0-9.]+k?/s \\[.*x \\[.*\\] \\| >= 1x \\w+; p99 <= 1.5x ")
+                .containsPattern("\\| RSS after 50 keys \\| quorate \\| [0-9.]+ MB \\|")
                 .doesNotContain("ERRORS");
     }
 
     @Test
-    void oneServerAloneIsMeasured() throws IOException {
-        run(Optional.empty(), Optional.of(ChildServer.command("two")), "SET buffered 64");
+    void oneServerAloneIsMeasured() throws Exception {
+        var run = new CapturedRunner(folder);
+        run(run, ChildServer.command("two"), Optional.empty(), "SET buffered 64");
 
-        assertThat(text(report)).containsPattern("\\| SET buffered 64 \\| - \\| - \\| - \\| [0-9.]+k? \\[");
+        assertThat(run.report()).containsPattern("\\| SET buffered 64 \\| two \\| [0-9.]+k?/s \\[");
     }
 
     @Test
     void aServerThatCannotStartIsTold() {
         var broken = new ServerCommand("broken", List.of("sh", "-c", "echo no disk; exit 1", "{port}", "{data}"));
-        assertThatThrownBy(() -> run(Optional.empty(), Optional.of(broken), "GET 64"))
+
+        assertThatThrownBy(() -> run(new CapturedRunner(folder), broken, Optional.empty(), "GET 64"))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("no disk");
     }
 
     @Test
     void aRowThatDoesNotExistIsRefusedBeforeAnythingStarts() {
-        assertThatThrownBy(() -> run(Optional.empty(), Optional.of(ChildServer.command("two")), "XADD"))
+        var run = new CapturedRunner(folder);
+
+        assertThatThrownBy(() -> run(run, ChildServer.command("two"), Optional.empty(), "XADD"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("no row is called XADD");
-        assertThat(text(progress)).isEmpty();
+                .hasMessageContaining("--only: XADD (must be one of");
+        assertThat(run.progress()).isEmpty();
     }
 
-    private void run(Optional<ServerCommand> redis, Optional<ServerCommand> quorate, String... only)
-            throws IOException {
-        var options = new SingleNodeOptions(
-                redis,
-                quorate,
-                Rounds.exactly(2),
-                Duration.ofMillis(250),
-                Duration.ofMillis(20),
-                100,
-                100,
-                50,
-                List.of(only),
-                true,
-                false,
-                folder);
-        new SingleNodeBenchmark(options).run(print(report), print(progress));
-    }
-
-    private static PrintStream print(ByteArrayOutputStream out) {
-        return new PrintStream(out, true, StandardCharsets.UTF_8);
-    }
-
-    private static String text(ByteArrayOutputStream out) {
-        return out.toString(StandardCharsets.UTF_8);
+    private static void run(CapturedRunner run, ServerCommand quorate, Optional<ServerCommand> other, String... only)
+            throws Exception {
+        var plan = new Plan(Rounds.exactly(2), Duration.ofMillis(250), Duration.ofMillis(20), 100, 100, List.of(only));
+        run.runner.run(
+                new SingleNodeBenchmark(run.runner, plan, new SingleNodeBenchmark.Setup(quorate, other, 50, 1, false)));
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.tools.plan;
 
-import io.quorate.bench.scale.Scalability;
+import io.quorate.core.report.ScalabilityLaw;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -43,9 +43,9 @@ final class Costs {
     private static final long BYTES_MAX = 64 << 20;
 
     /// The fit in docs/operate/scale.md.
-    private static final Scalability PUBLISHED = new Scalability(0.901, 0.00293, 0);
+    private static final ScalabilityLaw PUBLISHED = new ScalabilityLaw(0.901, 0.00293, 0);
 
-    private Optional<Scalability> fit = Optional.empty();
+    private Optional<ScalabilityLaw> fit = Optional.empty();
     private final Map<Row, Double> measured = new EnumMap<>(Row.class);
 
     /// Reads the output of `bench single`, `bench cluster` and `bench scale`, as text or as Markdown.
@@ -59,7 +59,7 @@ final class Costs {
             }
             boolean isWide = bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe && (bytes[1] & 0xfe) == 0xfe;
             String text = new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-            Optional<Scalability> its = Scalability.parse(text);
+            Optional<ScalabilityLaw> its = ScalabilityLaw.parse(text);
             if (its.isPresent()) fit = its;
             if (read(text) > 0 || its.isPresent()) continue;
             throw new IOException(file
@@ -76,7 +76,7 @@ final class Costs {
             List<String> cells =
                     List.of(line.replaceAll("^[\\s|\uFEFF]+|[\\s|]+$", "").split(" *\\| *| {2,}|\t", -1));
             if (cells.contains(COLUMN)) heads = cells;
-            // Of a single node, Quorate has the last such column; of a cluster, a line of its own.
+            // Quorate has a line of its own, or in a table without stores the last such column.
             int column = heads.lastIndexOf(COLUMN);
             if (column < 0
                     || cells.size() <= column
@@ -97,7 +97,7 @@ final class Costs {
     }
 
     /// The gain of more nodes.
-    Scalability scalability() {
+    ScalabilityLaw scalability() {
         return fit.orElse(PUBLISHED);
     }
 

@@ -1,9 +1,9 @@
 package io.quorate.tools.plan;
 
-import io.quorate.bench.scale.Scalability;
 import io.quorate.core.control.Ring;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.membership.Membership;
+import io.quorate.core.report.ScalabilityLaw;
 import io.quorate.core.table.Durability;
 import io.quorate.core.table.Regions;
 import io.quorate.core.table.Table;
@@ -107,7 +107,7 @@ final class SizeCommand extends ReportCommand {
         double requestBytes = Units.bytes("--request-bytes", requestText, 1, 512 << 20);
         int cores = Units.count("--cores", coresText, 1, 1_024);
         double serial = Units.number("--serial-share", Objects.requireNonNullElse(serialText, SERIAL_SHARE), 0, 1);
-        double gain = cores / (1 + serial * (cores - 1));
+        double gain = new ScalabilityLaw(1, serial, 0).workOf(cores);
         double disk = Units.bytes("--disk", diskText, 1 << 30, 0x1p50);
         double price = Units.number("--price", priceText, 0, 1_000);
         var costs = new Costs(files);
@@ -225,7 +225,7 @@ final class SizeCommand extends ReportCommand {
     /// The fewest nodes that do some work; empty if no number does.
     ///
     /// @param work in nodes of a cluster of three, on which the costs were measured
-    private static OptionalLong nodesFor(double work, Scalability law) {
+    private static OptionalLong nodesFor(double work, ScalabilityLaw law) {
         if (work <= MEASURED_REPLICAS) return OptionalLong.of((long) Math.ceil(work));
         return LongStream.rangeClosed(MEASURED_REPLICAS + 1, Cluster.NODES_MAX)
                 .filter(nodes -> Math.min((double) nodes, law.workOf(nodes)) >= work)

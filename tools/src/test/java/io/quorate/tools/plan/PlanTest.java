@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.typesafe.config.Config;
-import io.quorate.bench.figures.FigureTable;
-import io.quorate.bench.scale.Scalability;
+import io.quorate.core.report.ScalabilityLaw;
+import io.quorate.core.report.TextTable;
 import io.quorate.server.QuorateCluster;
 import io.quorate.server.client.RespClient;
 import io.quorate.sim.cluster.scale.ScaleTrial;
@@ -116,17 +116,17 @@ class PlanTest {
 
     @Test
     void theSizeFollowsABenchmark(@TempDir Path folder) throws IOException {
-        var table = new FigureTable("row", "store", "/s", "p50/p99/p99.9 us", "CPU s/M");
-        table.add(List.of("write 64", "quorate", "10.0k [9.00k-11.0k]", "1/2/3", "200.0"));
-        table.add(List.of("write 64", "etcd", "2.00k", "1/2/3", "900.0"));
+        var table = new TextTable("row", "store", "measured", "p50/p99/p99.9 us", "CPU s/M");
+        table.add("write 64", "quorate", "10.0k [9.00k-11.0k]", "1/2/3", "200.0");
+        table.add("write 64", "etcd", "2.00k", "1/2/3", "900.0");
         List<Path> files = List.of(
-                Files.writeString(folder.resolve("text"), table.text()),
+                Files.writeString(folder.resolve("text"), table.toString()),
                 Files.writeString(
                         folder.resolve("markdown"), table.markdown().replace("\n", "\r\n"), StandardCharsets.UTF_16));
         String size = "plan size --writes 100k --cores 4 --serial-share 0 --bench";
-        Path linear = Files.writeString(folder.resolve("linear"), new Scalability(1, 0, 0).toString());
-        Path half = Files.writeString(folder.resolve("half"), new Scalability(0.5, 0, 0).toString());
-        Path capped = Files.writeString(folder.resolve("capped"), new Scalability(1, 0.2, 0).toString());
+        Path linear = Files.writeString(folder.resolve("linear"), new ScalabilityLaw(1, 0, 0).toString());
+        Path half = Files.writeString(folder.resolve("half"), new ScalabilityLaw(0.5, 0, 0).toString());
+        Path capped = Files.writeString(folder.resolve("capped"), new ScalabilityLaw(1, 0.2, 0).toString());
         for (Path file : files) {
             // 20 busy cores are half of ten nodes, and one more may fail.
             assertThat(Run.json(size, file.toString(), "--bench", linear.toString())

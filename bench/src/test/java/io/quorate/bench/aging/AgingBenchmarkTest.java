@@ -3,6 +3,8 @@ package io.quorate.bench.aging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.quorate.bench.CapturedRunner;
+import io.quorate.bench.figures.Sample;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
@@ -10,32 +12,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class AgingRowTest {
+class AgingBenchmarkTest {
     @ParameterizedTest
     @CsvSource({
-        "a queue, 1500, 1000, true",
-        "a queue, 1510, 1000, false",
-        "top-500 list, 10000, 10000, true",
-        "top-500 list, 9000, 9999, false",
-        "top-500 list, 20000, 12000, false"
+        "a queue, 1000, 1500, true",
+        "a queue, 1000, 1510, false",
+        "top-500 list, 100, 100, true",
+        "top-500 list, 111, 100.1, false",
+        "top-500 list, 50, 83, false"
     })
-    void aRowMeetsItsAimByRatioAndTheTopListByRateToo(String name, double fresh, double aged, boolean isMet) {
-        var row = new AgingRow(name, new AgingRow.Total(fresh, 1), new AgingRow.Total(aged, 1));
-        assertThat(row.meetsAim()).isEqualTo(isMet);
-        assertThat(row.cells().getLast()).endsWith(isMet ? "met" : "MISSED");
+    void aRowMeetsItsAimByRatioAndTheTopListByRateToo(String name, double fresh, double aged, boolean isMet)
+            throws Exception {
+        var run = new CapturedRunner(Path.of("."));
+        AgingBenchmark.judge(run.runner, name, Sample.of(aged), Sample.of(fresh));
+
+        assertThat(run.finish()).isEqualTo(isMet);
+        assertThat(run.report().contains("MISSED")).isEqualTo(!isMet);
     }
 
     private static AgingOptions options(long changes, String... only) {
         return new AgingOptions(
-                "quorate",
-                1,
-                changes,
-                1_000,
-                OptionalInt.empty(),
-                List.of(only),
-                OptionalInt.empty(),
-                false,
-                Path.of("."));
+                "quorate", 1, changes, 1_000, OptionalInt.empty(), List.of(only), OptionalInt.empty(), Path.of("."));
     }
 
     @Test
