@@ -217,10 +217,8 @@ public final class ElasticBenchmark implements Benchmark {
     }
 
     private Side side(LocalCluster cluster, KeySpace keys, Workload workload, int connections) {
-        return length -> {
-            LoadResult result = measure(cluster, keys, workload, connections, length);
-            return Sample.of(result.operationsPerSecond(), Double.NaN, result.errors());
-        };
+        return length -> Sample.of(
+                clean(measure(cluster, keys, workload, connections, length)).operationsPerSecond());
     }
 
     private void compare(String row, Side own, String otherName, Side other, Duration warmUpOfEach, double least)

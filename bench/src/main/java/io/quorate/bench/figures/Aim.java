@@ -94,10 +94,13 @@ public record Aim(Figure figure, Optional<String> peer, Relation relation, doubl
         Estimate measured = peer.isPresent() ? own.over(beside, figure.ofSample) : absolute(own);
         String unit = peer.isPresent() ? "x" : figure.unit.isEmpty() ? own.unit() : figure.unit;
         String shown = peer.isPresent() ? measured.times() : Figures.amount(measured.value(), unit);
-        boolean isMet =
-                isMetBy(measured) && own.errors().isEmpty() && beside.errors().isEmpty();
+        boolean isMeasured = Double.isFinite(measured.value());
+        boolean isMet = isMeasured
+                && isMetBy(measured)
+                && own.errors().isEmpty()
+                && beside.errors().isEmpty();
         String word = isMet ? "met" : isBinding ? "MISSED" : "missed";
-        if (Double.isNaN(measured.value())) word = "NOT MEASURED";
+        if (!isMeasured) word = "NOT MEASURED";
         if (relation == Relation.NOT_CLEARLY_ABOVE) {
             shown += Figures.range(measured.low(), measured.high(), unit);
             if (isMet && measured.high() > bound) word = "unclear: measure longer";

@@ -17,6 +17,9 @@ public record Reading(String row, String store, String unit, List<Sample> sample
     /// The unit of a load: operations per second.
     public static final String RATE = "/s";
 
+    /// The unit of the throughput that a feature costs. Its many samples are shown by their median with its interval.
+    public static final String LOSS = "% lost";
+
     /// A reading with only the value of each round.
     public static Reading of(String row, String store, String unit, List<Double> values) {
         return new Reading(row, store, unit, values.stream().map(Sample::of).toList());
@@ -54,6 +57,10 @@ public record Reading(String row, String store, String unit, List<Sample> sample
 
     /// The values as `median [min-max]`, or the only one.
     String text() {
+        if (unit.equals(LOSS)) {
+            Estimate loss = Estimate.median(all(Sample::value));
+            return Figures.amount(loss.value(), unit) + Figures.range(loss.low(), loss.high(), unit);
+        }
         String median = Figures.amount(value(), unit);
         if (samples.size() == 1) return median;
         return median + Figures.range(Collections.min(all(Sample::value)), max(Sample::value), unit);

@@ -24,7 +24,7 @@ final class ReadingTable {
             "measured",
             "p50/p99/p99.9/max us",
             "CPU s/M",
-            "the first is at",
+            "first store is at",
             "target",
             "generator/others");
 
@@ -93,7 +93,7 @@ final class ReadingTable {
         List<Aim.Verdict> verdicts = row.verdicts(reading);
         Set<String> figures = new LinkedHashSet<>();
         // A ratio of counts, or of percentages, would say nothing.
-        if (!reading.equals(row.first()) && !List.of("", "%").contains(reading.unit()))
+        if (!reading.equals(row.first()) && !reading.unit().matches("|%.*"))
             figures.add(row.first().over(reading, Sample::value).times());
         verdicts.forEach(verdict -> figures.add(verdict.figure()));
         figures.remove(reading.text());

@@ -136,7 +136,7 @@ final class CostBenchmark {
 
     /// @param other the server with the feature
     private void measure(ServerProcess server, Share other, List<Row> rows) throws IOException {
-        runner.note("cost: the throughput lost, as the median of all pairs of turns of about 20 ms");
+        runner.note("cost: the median of all pairs of turns of about 20 ms, with its 95 % interval");
         try {
             Generated.fill(server, loads.keys(), loads.set());
             for (Row row : rows) if (chosen.contains(row.name)) measure(server, other, row);
@@ -195,7 +195,7 @@ final class CostBenchmark {
             samples.add(Sample.of(losses.getFirst(), Double.NaN, round.errors()));
             losses.stream().skip(1).map(Sample::of).forEach(samples::add);
         }
-        return new Reading(row, store, "%", samples);
+        return new Reading(row, store, Reading.LOSS, samples);
     }
 
     /// A sample for each round, from all turns of one side, pauses included.

@@ -29,7 +29,7 @@ class ReadingTableTest {
                         .lines()
                         .toList())
                 .startsWith(
-                        "| row | store | measured | p50/p99/p99.9/max us | CPU s/M | the first is at | target | generator/others |",
+                        "| row | store | measured | p50/p99/p99.9/max us | CPU s/M | first store is at | target | generator/others |",
                         "| --- | --- | --- | --- | --- | --- | --- | --- |",
                         "| GET | quorate | 130k/s | 437/873/8.73m/17.5m | 5.50 | CPU 5.50 s/M | CPU <= 9 s/M met | 0.80/0.10 |",
                         "| GET | redis | 123k/s | 250/500/5.00m/10.0m | 7.13 | 1.05x; p99 1.75x | >= 0.9x met; p99 <= 1.5x MISSED | 0.80/0.10 |");
@@ -105,6 +105,8 @@ class ReadingTableTest {
 
         assertThat(table.isGood()).isFalse();
         assertThat(print(table)).contains("ERRORS in GET, redis").doesNotContain(" met");
+        assertThat(print(of(List.of(Aim.rate("redis", 1)), sample(1, 1, 1), sample(0, 1, 1))))
+                .contains("NOT MEASURED");
         assertThat(of(List.of(), sample(1, 1, 1), Sample.failed("unknown command"))
                         .isGood())
                 .isFalse();

@@ -37,7 +37,7 @@ class CostBenchmarkTest {
         assertThat(run.report())
                 .containsPattern("\\| TLS GET 64 pipeline 16, redis \\| with \\| [0-9.]+[kM]?/s \\|")
                 .containsPattern("\\| TLS GET 64 pipeline 16, redis \\| without \\| [0-9.]+[kM]?/s \\|")
-                .contains("| ACL SET buffered 64, redis: cost | redis |")
+                .containsPattern("\\| ACL SET buffered 64, redis: cost \\| redis \\| -?[0-9.]+ % lost \\[")
                 .doesNotContain("p50");
         assertThat(isGood).isTrue();
         assertThat(folder).isEmptyDirectory();

@@ -39,7 +39,7 @@ class CostTest {
         run.runner.add(CostBenchmark.cost("ACL", "quorate", List.of(round(percent, pairs))), ACL);
 
         assertThat(run.finish()).isEqualTo(isGood);
-        assertThat(run.report()).contains("| <= 1 % " + met + " |");
+        assertThat(run.report()).contains("| <= 1 % lost " + met + " |");
     }
 
     @Test
@@ -48,7 +48,7 @@ class CostTest {
         run.runner.add(CostBenchmark.cost("ACL", "quorate", List.of(refused)), ACL);
 
         assertThat(run.finish()).isFalse();
-        assertThat(run.report()).contains("<= 1 % MISSED", "{GET: -NOPERM=7}");
+        assertThat(run.report()).contains("<= 1 % lost MISSED", "{GET: -NOPERM=7}");
     }
 
     /// The machine's speed drifts by a fifth, each turn is off by 3 %, and every fiftieth turn has a long
