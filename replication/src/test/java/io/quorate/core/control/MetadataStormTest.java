@@ -1,5 +1,6 @@
 package io.quorate.core.control;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,7 +35,7 @@ class MetadataStormTest {
         Map<String, Integer> counts = new TreeMap<>();
         for (long seed = 1; seed <= 50; seed++) MetadataStorm.run(seed, Rules.ALL, counts);
         List<String> kinds =
-                Samples.kindsOfChange().stream().map(Class::getSimpleName).toList();
+                Stream.of(Samples.kindsOfChange()).map(Class::getSimpleName).toList();
         assertThat(kinds)
                 .filteredOn(kind -> !counts.containsKey(kind + " Changed"))
                 .isEmpty();

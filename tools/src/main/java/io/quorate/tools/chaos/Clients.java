@@ -4,7 +4,7 @@ import io.quorate.cli.cluster.AnyNode;
 import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.cli.cluster.ClusterWorkload;
 import io.quorate.cli.status.AdminPort;
-import io.quorate.cli.status.TextTable;
+import io.quorate.core.report.TextTable;
 import io.quorate.cli.workload.Changes;
 import io.quorate.cli.workload.Finding;
 import io.quorate.cli.workload.Session;
