@@ -29,7 +29,6 @@ final class QuorateServers implements Servers {
 
     private boolean hasLeaderless;
     private boolean hasFeed;
-    private boolean isUpgrading;
     private boolean isReplicated;
 
     QuorateServers(List<ClientPort> given, String name) {
@@ -86,7 +85,6 @@ final class QuorateServers implements Servers {
 
     /// @return the reason why there is no table with a feed
     private Optional<String> createFeed(ClientPort node) {
-        if (isUpgrading) return Optional.of("it would end the way back from an upgrade that is not finished.");
         try {
             create(node, table + "-feed", "changes=7d");
             hasFeed = true;
@@ -134,7 +132,6 @@ final class QuorateServers implements Servers {
 
     /// An address that a member names may lead elsewhere from this machine, so it has to answer for the same cluster.
     private void addMembers(ClusterReport report) {
-        isUpgrading = report.alarms().toString().contains("an upgrade is not finished");
         isReplicated = report.members().stream()
                         .filter(member -> member.state().equals("member"))
                         .count()
