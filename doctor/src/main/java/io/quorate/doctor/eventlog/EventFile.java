@@ -13,7 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/// Reads the events of one file: objects of JSON, one after the other.
+/// Reads the events of one file: objects of JSON, one after the other. Jackson decodes UTF-8 and UTF-16.
 final class EventFile {
     /// Longest text in an event. Plans of generated queries have tens of megabytes.
     private static final int TEXT_CHARS_MAX = 256 << 20;
@@ -39,8 +39,8 @@ final class EventFile {
     /// @throws IOException with the name and the line, if the file is no log or is damaged
     static boolean read(Path file, String name, Consumer<JsonNode> events) throws IOException {
         try (InputStream bytes = Files.newInputStream(file);
-                LogText text = open(bytes, name);
-                JsonParser parser = JSON.createParser(text)) {
+                LogBytes.Watched text = opened(name, () -> LogBytes.of(bytes));
+                JsonParser parser = opened(name, () -> JSON.createParser(text))) {
             boolean hasEvent = false;
             try {
                 while (parser.nextToken() != null) {
@@ -56,15 +56,20 @@ final class EventFile {
                 String why = failure instanceof JsonProcessingException json
                         ? "not JSON: " + json.getOriginalMessage()
                         : String.valueOf(failure.getMessage());
+                if (why.contains("Invalid UTF-8")) why = "not UTF-8: convert the file to UTF-8, as iconv does";
                 String where = name + ", line " + parser.currentLocation().getLineNr();
                 throw new IOException(where + ": " + (hasEvent ? "" : NO_LOG + ": ") + Printable.name(why), failure);
             }
         }
     }
 
-    private static LogText open(InputStream bytes, String name) throws IOException {
+    private interface Opening<T> {
+        T open() throws IOException;
+    }
+
+    private static <T> T opened(String name, Opening<T> opening) throws IOException {
         try {
-            return new LogText(bytes);
+            return opening.open();
         } catch (IOException failure) {
             throw new IOException(name + ": cannot be read: " + failure.getMessage(), failure);
         }

@@ -120,8 +120,10 @@ class EventLogsTest {
     }
 
     @Test
-    void aNameInAnOldEncodingCostsOnlyItsLetter() throws IOException {
-        assertThat(read(LOG.getBytes(ISO_8859_1)).name()).isEqualTo("\ufffdbersicht");
+    void aNameInAnOldEncodingIsRefusedWithItsLine() {
+        assertThatIOException()
+                .isThrownBy(() -> read(LOG.getBytes(ISO_8859_1)))
+                .withMessageEndingWith("line 2: not UTF-8: convert the file to UTF-8, as iconv does");
     }
 
     @Test

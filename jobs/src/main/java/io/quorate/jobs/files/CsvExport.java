@@ -92,7 +92,7 @@ final class CsvExport implements Serializable {
         var options = new FileOptions();
         options.lastLine = CHECKED_LINES;
         try {
-            CsvFile csv = CsvFile.survey(plain, Encodings.UTF_8, options, Long.MAX_VALUE);
+            CsvFile csv = CsvFile.survey(plain, InputFile.UTF_8, options, Long.MAX_VALUE);
             return csv.layout().names().equals(names)
                     && csv.layout().start().line() == 1
                     && (csv.starts().isEmpty()

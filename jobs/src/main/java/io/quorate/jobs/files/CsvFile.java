@@ -47,7 +47,7 @@ record CsvFile(
     /// @param pieceChars least distance between two starts
     static CsvFile survey(InputFile file, FileOptions options, long pieceChars) {
         try {
-            return survey(file, Encodings.of(file, options.encoding), options, pieceChars);
+            return survey(file, TextFile.checked(file, options.encoding).encoding(), options, pieceChars);
         } catch (IOException failure) {
             throw file.unreadable(failure);
         }
@@ -194,7 +194,7 @@ record CsvFile(
     private static Optional<String> describe(CsvLayout layout, boolean hasDecimalComma) {
         CsvDialect dialect = layout.dialect();
         List<String> ways = new ArrayList<>();
-        if (!layout.encoding().equals(Encodings.UTF_8)) ways.add(layout.encoding());
+        if (!layout.encoding().equals(InputFile.UTF_8)) ways.add(layout.encoding());
         if (dialect.separator() == '\t') ways.add("tabs");
         else if (dialect.separator() != ',') ways.add("separator '" + dialect.separator() + "'");
         if (dialect.quotes() != Quotes.DOUBLED)

@@ -190,11 +190,8 @@ public final class DataFiles {
         String given = options.encoding;
         List<TextFile> texts = run.context()
                 .parallelize(files, files.size())
-                .map(file -> new TextFile(file, Encodings.of(file, given)))
+                .map(file -> TextFile.checked(file, given))
                 .collect();
-        texts.stream()
-                .filter(text -> given == null && text.encoding().equals(Encodings.WESTERN))
-                .forEach(text -> run.note(text.file().name() + ": read with " + text.encoding()));
         return run.context().parallelize(texts, texts.size());
     }
 

@@ -15,7 +15,7 @@ public final class FileOptions implements Serializable {
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
-            description = "Encoding of the input files, such as windows-1251 (default: detected).")
+            description = "Encoding of the input files, such as windows-1252 (default: UTF-8, or that of a byte order mark).")
     @Nullable
     String encoding;
 
@@ -73,7 +73,7 @@ public final class FileOptions implements Serializable {
 
     /// The options of a job that reads only plain text.
     ///
-    /// @param encoding null to detect it
+    /// @param encoding null for UTF-8
     public static FileOptions withEncoding(@Nullable String encoding) {
         var options = new FileOptions();
         options.encoding = encoding;

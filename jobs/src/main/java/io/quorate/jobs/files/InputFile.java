@@ -1,8 +1,12 @@
 package io.quorate.jobs.files;
 
+import static org.apache.commons.io.ByteOrderMark.UTF_16BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_16LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_32BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_32LE;
+
 import io.quorate.jobs.run.Refusal;
 import java.io.BufferedInputStream;
-import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,10 +14,16 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.Serializable;
 import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.commons.compress.compressors.CompressorException;
 import org.apache.commons.compress.compressors.CompressorStreamFactory;
+import org.apache.commons.io.ByteOrderMark;
 import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.input.BOMInputStream;
 import org.apache.commons.io.input.ProxyInputStream;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.hadoop.fs.Path;
@@ -24,21 +34,25 @@ import org.apache.spark.util.SerializableConfiguration;
 ///
 /// @param name the file as the user knows it, for messages
 record InputFile(Path path, String name, SerializableConfiguration hadoop) implements Serializable {
-    private static final int BUFFER_BYTES = 1 << 16;
-    private static final int SIGNATURE_BYTES = 10;
-    private static final char BYTE_ORDER_MARK = '\uFEFF';
+    static final String UTF_8 = "UTF-8";
+    /// Stands for bytes that are not valid in a file's encoding. No text has this character itself.
+    static final String INVALID = "\0";
 
-    /// The kinds of compression, by a pattern of their first bytes.
-    private static final Map<String, String> COMPRESSIONS = Map.of(
-            "\\x1f\\x8b", CompressorStreamFactory.GZIP,
-            "BZh[1-9]1AY&SY", CompressorStreamFactory.BZIP2,
-            "\\xfd7zXZ", CompressorStreamFactory.XZ,
-            "\\x28\\xb5\\x2f\\xfd", CompressorStreamFactory.ZSTANDARD,
-            "\\x04\\x22\\x4d\\x18", CompressorStreamFactory.LZ4_FRAMED);
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    /// The library knows more kinds, but takes text that begins with `x^` for one of them.
+    private static final Set<String> COMPRESSIONS = Set.of("gz", "bzip2", "xz", "zstd", "lz4-framed");
 
     /// The file's bytes, decompressed.
     InputStream open() throws IOException {
         return decompressed(stored());
+    }
+
+    /// The encoding that the file's byte order mark names.
+    Optional<String> markedEncoding() throws IOException {
+        try (BOMInputStream in = withoutMark(open())) {
+            return Optional.ofNullable(in.getBOMCharsetName());
+        }
     }
 
     /// The file's text, without a byte-order mark.
@@ -101,32 +115,38 @@ record InputFile(Path path, String name, SerializableConfiguration hadoop) imple
     private static InputStream decompressed(InputStream stored) throws IOException {
         var in = new BufferedInputStream(stored, BUFFER_BYTES);
         try {
-            in.mark(SIGNATURE_BYTES);
-            String signature = new String(in.readNBytes(SIGNATURE_BYTES), StandardCharsets.ISO_8859_1);
-            in.reset();
-            for (var kind : COMPRESSIONS.entrySet()) {
-                if (signature.matches("(?s)" + kind.getKey() + ".*")) {
-                    // `true`: a file may consist of several compressed parts.
-                    return new CompressorStreamFactory(true).createCompressorInputStream(kind.getValue(), in);
-                }
-            }
-            return in;
+            String kind = compression(in);
+            // `true`: a file may consist of several compressed parts.
+            return COMPRESSIONS.contains(kind)
+                    ? new CompressorStreamFactory(true).createCompressorInputStream(kind, in)
+                    : in;
         } catch (IOException failure) {
             in.close();
             throw failure;
         }
     }
 
-    private static Reader decoded(InputStream bytes, String encoding) throws IOException {
-        var text = new BufferedReader(
-                new InputStreamReader(bytes, Charset.forName(encoding).newDecoder()), BUFFER_BYTES);
+    private static String compression(BufferedInputStream in) {
         try {
-            text.mark(1);
-            if (text.read() != BYTE_ORDER_MARK) text.reset();
-            return text;
-        } catch (IOException failure) {
-            text.close();
-            throw failure;
+            return CompressorStreamFactory.detect(in);
+        } catch (CompressorException none) {
+            return "none";
         }
+    }
+
+    private static Reader decoded(InputStream bytes, String encoding) throws IOException {
+        CharsetDecoder decoder = Charset.forName(encoding)
+                .newDecoder()
+                .onMalformedInput(CodingErrorAction.REPLACE)
+                .onUnmappableCharacter(CodingErrorAction.REPLACE)
+                .replaceWith(INVALID);
+        return new InputStreamReader(withoutMark(bytes), decoder);
+    }
+
+    private static BOMInputStream withoutMark(InputStream bytes) throws IOException {
+        return BOMInputStream.builder()
+                .setInputStream(bytes)
+                .setByteOrderMarks(ByteOrderMark.UTF_8, UTF_16LE, UTF_16BE, UTF_32LE, UTF_32BE)
+                .get();
     }
 }

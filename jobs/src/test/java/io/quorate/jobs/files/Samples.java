@@ -31,7 +31,7 @@ final class Samples {
     }
 
     static List<String> objects(InputFile file) throws IOException {
-        try (Reader text = file.openText(Encodings.of(file, null))) {
+        try (Reader text = file.openText(TextFile.checked(file, null).encoding())) {
             return JsonRows.of(file, text)
                     .map(row -> JsonRows.text(row.fields()))
                     .toList();
@@ -40,7 +40,7 @@ final class Samples {
 
     /// The type and the rows of a JSON file.
     static String json(InputFile file) throws IOException {
-        var text = new TextFile(file, Encodings.of(file, null));
+        var text = TextFile.checked(file, null);
         JsonType type = JsonTable.survey(text);
         String schema =
                 type.inSpark("", new FileOptions().choices(), note -> {}).catalogString();

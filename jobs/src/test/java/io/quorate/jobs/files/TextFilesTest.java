@@ -18,12 +18,15 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.apache.commons.compress.compressors.CompressorStreamFactory;
+import org.apache.commons.lang3.ArrayUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /// CSV and JSON as people have them: right, or refused with the cause and the line.
@@ -65,11 +68,33 @@ class TextFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8,true", "UTF-16LE,true", "UTF-16BE,true", "UTF-16LE,false", "UTF-32LE,true", "cp1252,false"})
-    void everyEncodingGivesTheSameRows(String encoding, boolean isMarked) throws IOException {
-        byte[] bytes = ((isMarked ? "\uFEFF" : "") + PLAIN).getBytes(Charset.forName(encoding));
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void aByteOrderMarkNamesTheEncoding(String encoding) throws IOException {
+        byte[] bytes = ("\uFEFF" + PLAIN).getBytes(Charset.forName(encoding));
         assertThat(read(bytes)).isEqualTo(READ);
+        assertThat(read(bytes, "--encoding=windows-1252")).isEqualTo(READ);
         assertThat(read(gzip(bytes))).isEqualTo(READ);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"windows-1252,3", "windows-1250,3", "UTF-16LE,1", "UTF-16BE,1"})
+    void anyOtherEncodingNeedsTheOption(String encoding, int line) throws IOException {
+        byte[] bytes = PLAIN.getBytes(Charset.forName(encoding));
+        assertRefused(
+                bytes,
+                "f, line " + line + ": is not text in UTF-8: save the file as UTF-8, or name its encoding, as in"
+                        + " --encoding");
+        assertThat(read(bytes, "--encoding=" + encoding)).isEqualTo(READ);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gz", "bzip2", "xz", "zstd", "lz4-framed"})
+    void everyCompressionGivesTheSameRows(String kind) throws IOException {
+        var packed = new ByteArrayOutputStream();
+        try (var out = new CompressorStreamFactory().createCompressorOutputStream(kind, packed)) {
+            out.write(PLAIN.getBytes(UTF_8));
+        }
+        assertThat(read(packed.toByteArray())).isEqualTo(READ);
     }
 
     static Stream<Arguments> refusals() {
@@ -86,7 +111,7 @@ class TextFilesTest {
                 arguments("a,b\nx,1\na,b\ny,2\n", "f, line 3: repeats the header"),
                 arguments("a,b\nx,1\ny,2\nTotal,3\n", "f, line 4: looks like a row of totals"),
                 arguments("a;b,c\nx;y,z\n", "f, line 1: the separator may be"),
-                arguments("a,b\nx,y\0\nmore,text\n", "f, line 2: has a zero byte"),
+                arguments("a,b\nx,y\0\nmore,text\n", "f, line 2: is not text in UTF-8"),
                 arguments("Pos;Artikel;Menge\n1.1;Schraube;1.250\n1.2;Mutter;800\n", "f, line 2: '1.250' may have"),
                 arguments("Pos,Menge\n1.1,1.250\n1.2,800\n", "f, line 2: '1.250' may have"),
                 arguments("sizes\tkg\n1,2\t1.255\n", "f, line 2: '1.255' may have"),
@@ -131,6 +156,7 @@ class TextFilesTest {
                 arguments("day,ann@example.org\nMon,3\n", "[day, ann@example.org] [[Mon,3]]"),
                 arguments("k,v\na,9.5\nb,9.50\nc,100.00\n", "[k, v] [[a,9.5], [b,9.50], [c,100.00]]"),
                 arguments("k,v\na,9.5\nb,9.50\nc,0.05\n", "[k, v] [[a,9.5], [b,9.50], [c,0.05]]"),
+                arguments("x^2,y\n1,2\n", "[x^2, y] [[1,2]]"),
                 arguments("k,v\n1,'=1\n", "[k, v] [[1,'=1]]"),
                 arguments("\"unit price\",n\n\"1,234.5\",1\n", "[unit price, n] [[1234.5,1]]"));
     }
@@ -191,17 +217,12 @@ class TextFilesTest {
                 .containsExactly(ColumnType.of(ColumnType.Kind.TEXT));
     }
 
-    @Test
-    void anUnknownEncodingIsNotGuessed() throws IOException {
-        byte[] cyrillic = "a,b\n1,Москва\n".getBytes(Charset.forName("windows-1251"));
-        assertRefused(cyrillic, "f, line 2: is neither UTF-8 nor western text");
-        assertThat(read(cyrillic, "--encoding=windows-1251")).contains("Москва");
-
-        assertRefused("a,b\n1,Wrocław\n".getBytes(Charset.forName("windows-1250")), "f, line 2: is neither UTF-8");
-
-        byte[] mixed = (PLAIN + "1,x,2\n").getBytes(UTF_8);
-        mixed[mixed.length - 4] = (byte) 0xe9;
-        assertRefused(mixed, "f, line 4: is not valid UTF-8, although line 3");
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n", "\r"})
+    void anInvalidByteIsFoundInItsLine(String end) {
+        byte[] mixed = (PLAIN + "1,Köln,2\n".repeat(20_000) + "1,?,2\n3,x,4\n").replace("\n", end).getBytes(UTF_8);
+        mixed[ArrayUtils.indexOf(mixed, (byte) '?')] = (byte) 0xe9;
+        assertRefused(mixed, "f, line 20004: is not text in UTF-8");
     }
 
     @Test

@@ -165,16 +165,13 @@ public final class RedisConf {
 
     private void read(Path file, int depth) {
         if (depth > INCLUDES_MAX) throw new ConfigurationException("config: " + file + " (includes itself)");
-        byte[] bytes = SettingsFile.bytes(file);
-        String text = SettingsText.decoded(bytes);
-        if (text.indexOf('\0') >= 0)
-            throw new ConfigurationException("config: " + file + " (contains zero bytes; must be a text file)");
+        String text = SettingsText.settings(file.toString(), SettingsFile.bytes(file));
         int number = 0;
         for (String each : text.split("\n", -1)) {
             String line = each.strip();
             String place = file.getFileName() + ", line " + ++number;
             if (line.isEmpty() || line.startsWith("#")) continue;
-            if (SettingsText.isGuessed(bytes) && !line.chars().allMatch(letter -> letter < 128)) {
+            if (!SettingsText.isValid(line)) {
                 throw new ConfigurationException("config: " + place + " is not UTF-8: save the file as UTF-8");
             }
             List<String> words = words(line);

@@ -41,14 +41,14 @@ public final class SecretFiles {
     /// @param key name of the key that names the file, for messages
     /// @throws ConfigurationException if the file cannot be read, or is not one line; the message has no part of it
     public static String read(String key, String file) {
-        byte[] bytes = bytes(key, file, BYTES_MAX);
-        if (SettingsText.isGuessed(bytes)) throw wrong(key, file, "is not UTF-8 or UTF-16; must be a text file");
-        String text = SettingsText.decoded(bytes);
+        String text = SettingsText.decoded(bytes(key, file, BYTES_MAX));
+        if (!SettingsText.isValid(text) || text.indexOf('\0') >= 0) {
+            throw wrong(key, file, "is not UTF-8; must be a text file, saved as UTF-8");
+        }
         int end = text.length();
         while (end > 0 && text.charAt(end - 1) == '\n') end--;
         String secret = text.substring(0, end);
         if (secret.isBlank()) throw wrong(key, file, "is empty; must contain the secret");
-        if (secret.indexOf('\0') >= 0) throw wrong(key, file, "contains zero bytes; must be a text file");
         if (secret.indexOf('\n') >= 0) throw wrong(key, file, "has several lines; must contain only the secret");
         return secret;
     }

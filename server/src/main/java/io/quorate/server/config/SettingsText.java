@@ -2,7 +2,8 @@ package io.quorate.server.config;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
@@ -14,7 +15,8 @@ import java.util.regex.Pattern;
 /// HOCON is generous: `abc#def` is `abc`, `'abc'` keeps its quotes, and a file with the line ends of an old Macintosh
 /// is one comment. A value that is silently cut or changed may be a password, so such a line is refused.
 final class SettingsText {
-    private static final Charset WINDOWS = Charset.forName("windows-1252");
+    /// Stands for bytes that are not valid in a file's encoding: half of a surrogate pair, which no valid text has.
+    private static final char INVALID = '\uD800';
 
     /// A setting on its own line: the path of the key, then the value.
     private static final Pattern SETTING = Pattern.compile("\\s*\"?([A-Za-z][\\w.-]*)\"?\\s*[=:]\\s*(.*?)\\s*");
@@ -28,59 +30,50 @@ final class SettingsText {
     private static final String TYPOGRAPHIC_QUOTES = "\u2018\u2019\u201A\u201C\u201D\u201E\u00AB\u00BB";
 
     private final String source;
-    private final boolean isGuessed;
 
     /// @param source the file's name, for messages
-    private SettingsText(String source, boolean isGuessed) {
+    private SettingsText(String source) {
         this.source = source;
-        this.isGuessed = isGuessed;
     }
 
     /// Decodes and checks a file.
     ///
-    /// Reads UTF-8 and UTF-16, with or without a byte order mark. Any other encoding can only be guessed, so it is
-    /// accepted in comments only.
+    /// Reads UTF-8, and UTF-16 with a byte order mark. Other bytes are accepted in comments only.
     ///
     /// @param source the file's name, for messages
     /// @param users receives the lines that declare users, which are no HOCON
     /// @return the text, with `\n` at the end of each line, and empty lines in place of the users
     /// @throws ConfigurationException if a line would be read differently than it is written
     static String read(String source, byte[] bytes, Consumer<UserLine> users) {
+        return new SettingsText(source).checked(settings(source, bytes), users);
+    }
+
+    /// As [#decoded], for a file of settings.
+    ///
+    /// @throws ConfigurationException if the file has a zero byte, even in a comment
+    static String settings(String source, byte[] bytes) {
         String text = decoded(bytes);
-        if (text.indexOf('\0') >= 0) {
-            throw new ConfigurationException("config: " + source + " (contains zero bytes; must be a text file)");
-        }
-        return new SettingsText(source, isGuessed(bytes)).checked(text, users);
+        if (text.indexOf('\0') < 0) return text;
+        throw new ConfigurationException("config: " + source + " (contains zero bytes; must be a text file in UTF-8)");
     }
 
     /// The text of a file without a byte order mark, with `\n` at the end of each line.
     static String decoded(byte[] bytes) {
-        String text = charset(bytes).decode(ByteBuffer.wrap(bytes)).toString();
+        int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
+        CharsetDecoder decoder = (mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).newDecoder();
+        String text;
+        try {
+            text = decoder.onMalformedInput(CodingErrorAction.REPLACE).replaceWith(String.valueOf(INVALID)).decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (CharacterCodingException impossible) {
+            throw new IllegalStateException(impossible);
+        }
         if (text.startsWith("\uFEFF")) text = text.substring(1);
         return text.replace("\r\n", "\n").replace('\r', '\n');
     }
 
-    /// True if a file is neither UTF-8 nor UTF-16.
-    static boolean isGuessed(byte[] bytes) {
-        return charset(bytes).equals(WINDOWS);
-    }
-
-    private static Charset charset(byte[] bytes) {
-        if (startsWith(bytes, 0xFF, 0xFE)) return StandardCharsets.UTF_16LE;
-        if (startsWith(bytes, 0xFE, 0xFF)) return StandardCharsets.UTF_16BE;
-        // Settings are mostly ASCII: in UTF-16 every second byte is zero.
-        if (bytes.length >= 2 && bytes[0] != 0 && bytes[1] == 0) return StandardCharsets.UTF_16LE;
-        if (bytes.length >= 2 && bytes[0] == 0 && bytes[1] != 0) return StandardCharsets.UTF_16BE;
-        try {
-            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
-            return StandardCharsets.UTF_8;
-        } catch (CharacterCodingException _) {
-            return WINDOWS;
-        }
-    }
-
-    private static boolean startsWith(byte[] bytes, int first, int second) {
-        return bytes.length >= 2 && (bytes[0] & 0xFF) == first && (bytes[1] & 0xFF) == second;
+    /// False if a part of a [decoded][#decoded] text stands for bytes that are not valid in the file's encoding.
+    static boolean isValid(String text) {
+        return text.codePoints().noneMatch(letter -> letter == INVALID);
     }
 
     private String checked(String text, Consumer<UserLine> users) {
@@ -90,7 +83,7 @@ final class SettingsText {
         for (String line : text.split("\n", -1)) {
             number++;
             if (!isInLongString && UserLine.isOne(line)) {
-                refuseGuess(number, line);
+                refuseInvalid(number, line);
                 users.accept(UserLine.ofSettings("config: " + source + ", line " + number, line));
                 settings.add("");
                 continue;
@@ -101,21 +94,20 @@ final class SettingsText {
                 isInLongString = !isInLongString;
             }
             if (!wasInLongString && !isInLongString) check(number, line);
+            else refuseInvalid(number, line);
         }
         return settings.toString();
     }
 
-    private void refuseGuess(int number, String content) {
-        if (isGuessed && !content.chars().allMatch(letter -> letter < 128)) {
-            throw wrong(number, "is not UTF-8 (perhaps Windows-1252): save the file as UTF-8");
-        }
+    private void refuseInvalid(int number, String content) {
+        if (!isValid(content)) throw wrong(number, "is not UTF-8: save the file as UTF-8");
     }
 
     private void check(int number, String line) {
         int comment = comment(line);
         String content = comment < 0 ? line : line.substring(0, comment);
         if (content.isBlank()) return;
-        refuseGuess(number, content);
+        refuseInvalid(number, content);
         Matcher setting = SETTING.matcher(content);
         refuseHiddenSecret(number, content, setting);
         if (setting.matches()) {

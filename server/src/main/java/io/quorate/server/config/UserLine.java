@@ -36,9 +36,10 @@ public record UserLine(String place, List<String> words) {
     /// @param source the file's name, for messages
     /// @throws ConfigurationException if a line is no user's line; the message has no part of it
     public static List<UserLine> parse(String source, byte[] bytes) {
-        String text = SettingsText.isGuessed(bytes)
-                ? new String(bytes, StandardCharsets.ISO_8859_1).replace("\r\n", "\n")
-                : bytewise(SettingsText.decoded(bytes));
+        String decoded = SettingsText.decoded(bytes);
+        String text = SettingsText.isValid(decoded)
+                ? bytewise(decoded)
+                : new String(bytes, StandardCharsets.ISO_8859_1).replace("\r\n", "\n");
         List<UserLine> lines = new ArrayList<>();
         int number = 0;
         for (String line : text.split("\n", -1)) {

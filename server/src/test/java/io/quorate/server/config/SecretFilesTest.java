@@ -25,7 +25,7 @@ class SecretFilesTest {
 
     @Test
     void aByteOrderMarkAndTheEndOfTheLineAreNotPartOfTheSecret() throws IOException {
-        for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
+        for (String charset : List.of("UTF-8", "UTF-16", "x-UTF-16LE-BOM")) {
             for (String form : List.of("@", "@\n", "@\r\n", "\uFEFF@\r\n\r\n")) {
                 byte[] bytes = form.replace("@", " p\u00e4ss #word ").getBytes(Charset.forName(charset));
                 Path file = Files.write(folder.resolve("secret"), bytes);
@@ -41,6 +41,11 @@ class SecretFilesTest {
         assertThatThrownBy(() -> from(file)).hasMessage(named + " (is empty; must contain the secret)");
         secret("one\ntwo\n");
         assertThatThrownBy(() -> from(file)).hasMessage(named + " (has several lines; must contain only the secret)");
+        for (String charset : List.of("windows-1252", "UTF-16LE")) {
+            Files.writeString(file, "p\u00e4ss", Charset.forName(charset));
+            assertThatThrownBy(() -> from(file))
+                    .hasMessage(named + " (is not UTF-8; must be a text file, saved as UTF-8)");
+        }
         secret("x".repeat(20_000));
         assertThatThrownBy(() -> from(file)).hasMessage(named + " (must be at most 16384 bytes)");
         Files.delete(file);

@@ -95,7 +95,7 @@ class SettingsFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
     void anyUnicodeFileIsRead(String charset) throws IOException {
         String text = "# gr\u00F6\u00DFer\nrequirepass = \"gr\u00FCn\"\nport = 7001\n";
         for (String ends : new String[] {"\n", "\r\n", "\r"}) {
@@ -112,8 +112,11 @@ class SettingsFileTest {
         assertThat(read("port = 7001 # f\u00FCr alle".getBytes(windows)).get(Keys.PORT))
                 .isEqualTo(7001);
         assertThatThrownBy(() -> read("port = 7001\nrequirepass = \"gr\u00FCn\"".getBytes(windows)))
-                .hasMessageContaining("line 2 is not UTF-8")
-                .hasMessageContaining("Windows-1252");
+                .hasMessageEndingWith("line 2 is not UTF-8: save the file as UTF-8");
+        assertThatThrownBy(() -> read("data = \"\"\"a\ngr\u00FCn\"\"\"".getBytes(windows)))
+                .hasMessageContaining("line 2 is not UTF-8");
+        assertThatThrownBy(() -> read("port = 7001".getBytes(Charset.forName("UTF-16LE"))))
+                .hasMessageEndingWith("(contains zero bytes; must be a text file in UTF-8)");
     }
 
     @Test

@@ -6,9 +6,6 @@ import com.ning.compress.lzf.util.ChunkDecoderFactory;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.zip.GZIPInputStream;
@@ -17,40 +14,23 @@ import net.jpountz.lz4.LZ4Factory;
 import org.xerial.snappy.SnappyError;
 import org.xerial.snappy.SnappyInputStream;
 
-/// The characters of one file of a log. Compression and encoding are recognized by the first bytes, whatever the name.
+/// The bytes of one file of a log, decompressed. The first bytes show the compression, whatever the name: no library
+/// detects the stream formats that Spark uses for lz4, snappy and lzf.
 ///
-/// The file of a running job ends within a compressed block. That is no error: the text ends before the block.
-final class LogText extends Reader {
+/// The file of a running job ends within a compressed block. That is no error: the bytes end before the block.
+final class LogBytes {
     private static final int MAGIC_BYTES = 8;
     private static final int TAR_MAGIC_END = 262;
     /// Most compressions around each other: Spark's own, and one by whoever sent the file.
     private static final int LAYERS_MAX = 2;
 
-    private final Reader text;
-    private boolean hasEnded;
+    private LogBytes() {}
 
-    LogText(InputStream file) throws IOException {
+    static Watched of(InputStream file) throws IOException {
         var bytes = new BufferedInputStream(file);
         for (int layer = 0; layer < LAYERS_MAX; layer++) bytes = unpacked(bytes);
         if (isTar(bytes)) throw new IOException("a tar archive: unpack it first");
-        text = decoded(bytes);
-    }
-
-    /// True once a read has found the end of the text.
-    boolean hasEnded() {
-        return hasEnded;
-    }
-
-    @Override
-    public int read(char[] buffer, int offset, int length) throws IOException {
-        int count = text.read(buffer, offset, length);
-        hasEnded |= count < 0;
-        return count;
-    }
-
-    @Override
-    public void close() throws IOException {
-        text.close();
+        return new Watched(bytes);
     }
 
     /// The first bytes in hexadecimal; they stay in the stream.
@@ -70,7 +50,7 @@ final class LogText extends Reader {
 
     private static BufferedInputStream unpacked(BufferedInputStream bytes) throws IOException {
         String magic = magic(bytes);
-        var packed = new Packed(bytes);
+        var packed = new Watched(bytes);
         InputStream plain;
         if (magic.startsWith("28b52ffd")) plain = new ZstdInputStreamNoFinalizer(packed).setContinuous(true);
         else if (magic.startsWith("1f8b")) plain = new GZIPInputStream(packed);
@@ -86,17 +66,6 @@ final class LogText extends Reader {
                 .withDecompressor(LZ4Factory.safeInstance().safeDecompressor())
                 .withStopOnEmptyBlock(false)
                 .build(packed);
-    }
-
-    /// Bytes that are not valid in the encoding are replaced: old versions of Spark wrote names in that of the system.
-    private static Reader decoded(BufferedInputStream bytes) throws IOException {
-        String magic = magic(bytes);
-        Charset charset = StandardCharsets.UTF_8;
-        if (magic.startsWith("efbbbf")) bytes.skipNBytes(3);
-        else if (magic.startsWith("fffe") || magic.startsWith("feff")) charset = StandardCharsets.UTF_16;
-        else if (magic.startsWith("7b00")) charset = StandardCharsets.UTF_16LE;
-        else if (magic.startsWith("007b")) charset = StandardCharsets.UTF_16BE;
-        return new InputStreamReader(bytes, charset);
     }
 
     /// A stream that is read in blocks.
@@ -122,12 +91,16 @@ final class LogText extends Reader {
         }
     }
 
-    /// Compressed bytes; notes when the library has asked for more than there are.
-    private static final class Packed extends Blocks {
+    /// A stream that notes when its reader has asked for more bytes than there are.
+    static final class Watched extends Blocks {
         private boolean hasEnded;
 
-        Packed(InputStream source) {
+        Watched(InputStream source) {
             super(source);
+        }
+
+        boolean hasEnded() {
+            return hasEnded;
         }
 
         @Override
@@ -145,10 +118,10 @@ final class LogText extends Reader {
 
     /// The bytes of all whole blocks.
     private static final class Unpacked extends Blocks {
-        private final Packed packed;
+        private final Watched packed;
         private boolean isCut;
 
-        Unpacked(InputStream source, Packed packed) {
+        Unpacked(InputStream source, Watched packed) {
             super(source);
             this.packed = packed;
         }
