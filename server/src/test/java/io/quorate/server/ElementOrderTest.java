@@ -8,14 +8,12 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Small hashes and sets list their elements in the order of Redis.
 @Tag("slow")
-@EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
 class ElementOrderTest extends BesideRedis {
     private static void assertSameReplies(String... requests) throws IOException {
         String all = "FLUSHALL\r\n" + String.join("\r\n", requests) + "\r\nQUIT\r\n";
@@ -72,13 +70,9 @@ class ElementOrderTest extends BesideRedis {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 120})
-    @EnabledIf("isFollowed") // Redis 7.0 keeps no order in a set with text
     void aSetWithTextKeepsTheOrderOfArrival(int count) throws IOException {
+        redis.requireFollowedVersion(); // Redis 7.0 keeps no order in a set with text
         assertSameReplies(
                 "SADD s 30 4", "SADD s -2 a 1", "SADD s " + words(count, i -> name(i, 64)), "SMEMBERS s", "SSCAN s 0");
-    }
-
-    static boolean isFollowed() {
-        return redis.version().isFollowed();
     }
 }

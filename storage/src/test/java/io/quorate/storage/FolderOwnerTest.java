@@ -1,8 +1,8 @@
 package io.quorate.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.core.Skips;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ class FolderOwnerTest {
     @Tag("slow")
     @Test
     void whatRootMakesBelongsToWhomTheFolderAboveBelongs() throws IOException {
-        assumeTrue(Files.getAttribute(folder, "unix:uid").equals(0), "only root gives files away");
+        Skips.unless(Files.getAttribute(folder, "unix:uid").equals(0), "root, to give files away");
         Files.setAttribute(folder, "unix:uid", SERVICE);
         Path target = folder.resolve("lib/data");
         FolderOwner owner = FolderOwner.of(target);

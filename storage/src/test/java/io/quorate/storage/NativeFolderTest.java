@@ -2,8 +2,8 @@ package io.quorate.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.core.Skips;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ class NativeFolderTest {
     @Tag("slow")
     @Test
     void elseTheDataFolder() throws Exception {
-        assumeTrue(Files.getAttribute(folder, "unix:uid").equals(0), "only root mounts");
+        Skips.unless(Files.getAttribute(folder, "unix:uid").equals(0), "root, to mount");
         Path noexec = Files.createDirectory(folder.resolve("tmp"));
         assertThat(run("mount", "-t", "tmpfs", "-o", "noexec,size=1m", "tmpfs", noexec.toString()))
                 .isZero();

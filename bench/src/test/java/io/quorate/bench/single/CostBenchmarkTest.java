@@ -15,11 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the rows of costs on a small scale, with Debian's Redis, which has TLS.
-@EnabledIf("io.quorate.core.command.RedisServer#isOnPath")
 @Tag("batch")
 class CostBenchmarkTest {
     @Test

@@ -1,7 +1,6 @@
 package io.quorate.cli.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.cli.clients.Packages;
 import io.quorate.cli.node.Launched;
@@ -50,7 +49,6 @@ class PausedClientTest {
 
     @Test
     void redisWithRedlockAcceptsIt() throws Exception {
-        assumeTrue(RedisServer.isOnPath(), "there is no redis-server to compare with");
         try (var redis = RedisServer.startFromPath(folder)) {
             assertThat(play(redis.port(), "redlock")).isEqualTo(new Outcome("OK", "A"));
         }

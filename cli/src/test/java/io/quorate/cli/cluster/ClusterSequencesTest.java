@@ -1,7 +1,6 @@
 package io.quorate.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.core.command.ComparisonSeed;
 import io.quorate.core.command.RandomSequence;
@@ -42,7 +41,6 @@ class ClusterSequencesTest {
 
     @Test
     void sequencesAreAnsweredAsRedisAnswersThemThoughLeadersDie(@TempDir Path folder) throws Exception {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         long seed = ComparisonSeed.FIRST;
         var random = new SplittableRandom(seed);
         Map<SequenceRun.Fate, Integer> fates = new EnumMap<>(SequenceRun.Fate.class);

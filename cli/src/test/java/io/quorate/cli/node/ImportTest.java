@@ -1,7 +1,6 @@
 package io.quorate.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.core.command.RedisServer;
@@ -29,7 +28,6 @@ class ImportTest {
     @Test
     @Tag("slow")
     void allKeysComeWithTheirDeadlines() throws Exception {
-        assumeTrue(RedisServer.isOnPath(), "there is no redis-server to copy from");
         try (var redis = redis();
                 var source = new RespClient(redis.port());
                 var node = Launched.start(folder.resolve("data"), List.of(), SmallStore.options());
@@ -56,7 +54,6 @@ class ImportTest {
     @Test
     @Tag("faults")
     void keysThatTheSourceHasDroppedAreListedAndPruned() throws Exception {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to copy from");
         try (var redis = redis();
                 var source = new RespClient(redis.port());
                 var node = Launched.start(folder.resolve("data"), List.of(), SmallStore.options());
@@ -111,7 +108,6 @@ class ImportTest {
     @Test
     @Tag("faults")
     void librariesOfFunctionsAreCopiedAndRefusedOnesNamed() throws Exception {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to copy from");
         try (var redis = redis();
                 var source = new RespClient(redis.port());
                 var node = Launched.start(folder.resolve("data"), List.of(), SmallStore.options());
@@ -239,7 +235,6 @@ class ImportTest {
     @Test
     @Tag("faults")
     void eachDatabaseIsCopiedToThatOfTheSameNumber() throws Exception {
-        assumeTrue(RedisServer.isOnPath(), "there is no redis-server to copy from");
         try (var redis = redis();
                 var source = new RespClient(redis.port());
                 var node = Launched.start(folder.resolve("data"), List.of(), SmallStore.options());
@@ -284,7 +279,6 @@ class ImportTest {
     @Test
     @Tag("faults")
     void anImportSurvivesTheDeathOfANode() throws Exception {
-        assumeTrue(RedisServer.isOnPath(), "there is no redis-server to copy from");
         try (var redis = redis();
                 var source = new RespClient(redis.port());
                 var cluster = ClusterProcesses.start(3, folder, ClusterProcesses.BRIEF);

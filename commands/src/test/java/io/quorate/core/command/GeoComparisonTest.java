@@ -1,7 +1,6 @@
 package io.quorate.core.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,7 +17,6 @@ class GeoComparisonTest {
 
     @Test
     void positionsAreFoundAsRedisFindsThem(@TempDir Path folder) throws IOException {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         try (RedisServer redis = RedisServer.start(folder)) {
             for (long seed = ComparisonSeed.FIRST; seed < ComparisonSeed.FIRST + SEQUENCES; seed++) {
                 List<byte[][]> commands = new RandomPositions(seed, redis.version()).next(LENGTH);

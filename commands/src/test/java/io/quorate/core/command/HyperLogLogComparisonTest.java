@@ -1,7 +1,6 @@
 package io.quorate.core.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +20,6 @@ class HyperLogLogComparisonTest {
 
     @Test
     void elementsAreCountedAsRedisCountsThem(@TempDir Path folder) throws IOException {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         try (RedisServer redis = RedisServer.start(folder)) {
             for (long seed = ComparisonSeed.FIRST; seed < ComparisonSeed.FIRST + SEQUENCES; seed++) {
                 List<byte[][]> commands = new RandomCounts(seed).next(LENGTH);
@@ -35,7 +33,6 @@ class HyperLogLogComparisonTest {
 
     @Test
     void valuesArePassedOnInBothDirections(@TempDir Path folder) throws IOException {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         try (RedisServer redis = RedisServer.start(folder)) {
             var random = new SplittableRandom(ComparisonSeed.FIRST);
             var ours = new CommandRunner(CommandRunner.Where.STORE, CommandLimits.of(1 << 20));

@@ -2,7 +2,6 @@ package io.quorate.core.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.core.store.KeyEvents;
 import java.io.IOException;
@@ -36,7 +35,6 @@ class KeyEventsComparisonTest {
 
     @Test
     void commandsCauseTheEventsOfRedis(@TempDir Path folder) throws IOException {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         long first = ComparisonSeed.FIRST;
         try (RedisServer redis = RedisServer.start(
                         folder, "--proto-max-bulk-len", "" + VALUE_BYTES_MAX, "--notify-keyspace-events", "EAn");
@@ -109,10 +107,9 @@ class KeyEventsComparisonTest {
     /// Redis's sweep deletes the fields; here the next command does.
     @Test
     void fieldsThatExpireCauseTheEventsOfRedis(@TempDir Path folder) throws IOException {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         try (RedisServer redis = RedisServer.start(folder, "--notify-keyspace-events", "EAn");
                 var subscriber = new RespConnection(redis.port())) {
-            assumeTrue(redis.version().isFollowed(), "fields expire since Redis 7.4");
+            redis.requireFollowedVersion();
             subscriber.run("PSUBSCRIBE", PREFIX + "*");
             var ours = new CommandRunner(CommandRunner.Where.STORE, VALUE_BYTES_MAX);
             List<String> here = new ArrayList<>();

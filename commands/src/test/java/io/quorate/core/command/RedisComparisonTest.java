@@ -2,7 +2,6 @@ package io.quorate.core.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +44,6 @@ class RedisComparisonTest {
 
     @BeforeAll
     static void startRedis(@TempDir Path folder) throws IOException {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         redis = RedisServer.start(
                 folder, "--proto-max-bulk-len", "" + VALUE_BYTES_MAX, "--enable-debug-command", "yes");
         // Expired keys stay until they are read, as in Quorate without a sweep.

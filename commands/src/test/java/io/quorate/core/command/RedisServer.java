@@ -1,5 +1,6 @@
 package io.quorate.core.command;
 
+import io.quorate.core.Skips;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -7,7 +8,6 @@ import java.io.Writer;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -36,18 +36,6 @@ public final class RedisServer implements AutoCloseable {
         this.connection = connection;
         String about = new String(((Reply.Bulk) connection.run("INFO", "server")).bytes(), StandardCharsets.UTF_8);
         version = about.contains("redis_version:7.4.") ? RedisVersion.V7_4 : RedisVersion.V7_0;
-    }
-
-    /// True if there is a Redis to compare with. A named program that is missing fails in [#start].
-    public static boolean isInstalled() {
-        return !COMPARED.equals(PROGRAM) || isOnPath();
-    }
-
-    public static boolean isOnPath() {
-        for (String folder : System.getenv("PATH").split(":", -1)) {
-            if (Files.isExecutable(Path.of(folder, PROGRAM))) return true;
-        }
-        return false;
     }
 
     /// Starts the Redis that Quorate is compared with.
@@ -79,7 +67,12 @@ public final class RedisServer implements AutoCloseable {
         command.addAll(List.of(options));
         ProcessBuilder server = new ProcessBuilder(command).redirectErrorStream(true);
         server.environment().put("LC_ALL", "C"); // the order in which SORT compares text
-        Process process = server.start();
+        Process process;
+        try {
+            process = server.start();
+        } catch (IOException missing) {
+            throw new IOException("this test needs " + program + ", which .ci/install installs", missing);
+        }
         try {
             awaitReady(process);
             return new RedisServer(process, new RespConnection(port));
@@ -150,6 +143,11 @@ public final class RedisServer implements AutoCloseable {
 
     public RedisVersion version() {
         return version;
+    }
+
+    /// For a test of what has changed since Redis 7.0: see [Skips#unless].
+    public void requireFollowedVersion() {
+        Skips.unless(version.isFollowed(), "redis-server 7.4, named by QUORATE_COMPARED_REDIS");
     }
 
     /// The port of the server.

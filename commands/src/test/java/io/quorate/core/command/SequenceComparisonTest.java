@@ -1,7 +1,6 @@
 package io.quorate.core.command;
 
 import static org.junit.jupiter.api.Assertions.fail;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.core.Soak;
 import java.io.IOException;
@@ -36,7 +35,6 @@ class SequenceComparisonTest {
 
     @Test
     void shortSequencesAreAnsweredAsRedisAnswersThem(@TempDir Path folder) throws IOException {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         long first = ComparisonSeed.FIRST;
         try (RedisServer redis = RedisServer.start(folder, "--proto-max-bulk-len", "" + VALUE_BYTES_MAX)) {
             SortedMap<String, String> found = new TreeMap<>();

@@ -29,12 +29,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Generated rules give a user the same rights in a real Redis and in a node, and are shown in the same words.
 @Tag("slow")
-@EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
 class AclComparisonTest {
     private static final int USERS = Integer.getInteger("sequences", 150);
     private static final int SILENT_MILLIS_MAX = 60_000;

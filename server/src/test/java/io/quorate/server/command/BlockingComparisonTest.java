@@ -22,14 +22,12 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Several clients that wait for elements get the same replies from a real Redis and from a node.
 @Tag("slow")
-@EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
 class BlockingComparisonTest {
     private static final int CLIENTS = 5;
     private static final int STEPS = 150;

@@ -14,7 +14,6 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
@@ -58,7 +57,6 @@ class CommandTest {
 
     @Tag("slow")
     @Test
-    @EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
     void aCommandThatRedisHasIsDescribedAsRedisDescribesIt() throws Exception {
         try (var node = RunningNode.start(folder.resolve("node"));
                 var redis = RedisServer.start(folder);

@@ -26,14 +26,12 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Generated sequences get the same replies, of the same types, from a real Redis and from a node, in both versions of
 /// the protocol: sent by a client, and called by scripts and functions.
-@EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
 @Tag("slow")
 @Tag("seeds")
 class GeneratedComparisonTest {

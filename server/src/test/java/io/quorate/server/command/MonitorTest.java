@@ -20,7 +20,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
@@ -64,7 +63,6 @@ class MonitorTest {
 
     @Tag("slow")
     @Test
-    @EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
     void theLinesAreThoseOfRedis(@TempDir Path folder) throws IOException {
         String requests = lines(
                 "set k v",
@@ -110,7 +108,6 @@ class MonitorTest {
     /// Any bytes, in requests of any length.
     @Tag("slow")
     @Test
-    @EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
     void generatedRequestsLookAsInRedis(@TempDir Path folder) throws IOException {
         var random = new Random(16);
         var requests = new StringBuilder();
@@ -131,7 +128,6 @@ class MonitorTest {
 
     @Tag("slow")
     @Test
-    @EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
     void aMonitorIsAnsweredAsInRedis(@TempDir Path folder) throws IOException {
         String requests = lines("MONITOR", "PING", "GET x", "SET x y", "RESET", "GET x", "MULTI", "MONITOR", "EXEC")
                 + lines("MONITOR", "ECHO a", "QUIT");

@@ -16,13 +16,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Subscribers of a node get what those of a real Redis get.
 @Tag("slow")
-@EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
 class PublishCommandsTest extends BesideRedis {
     private static final int CLIENTS = 4;
     private static final int STEPS = 400;
@@ -63,7 +61,8 @@ class PublishCommandsTest extends BesideRedis {
     void ownMessagesFollowTheReply() throws IOException {
         String requests =
                 "HELLO 3 | SUBSCRIBE a | SET k v | PUBLISH a 1 | GET k | MULTI | PUBLISH a 2 | SET k w | EXEC | PING";
-        if (redis.version().isFollowed()) theSameIsAnsweredAsByRedis(requests);
+        redis.requireFollowedVersion();
+        theSameIsAnsweredAsByRedis(requests);
         String got = node.talk(lines(requests));
         assertThat(got.substring(got.indexOf(">")).replace("\r\n", " "))
                 .isEqualTo(">3 $9 subscribe $1 a :1 +OK :1 >3 $7 message $1 a $1 1 $1 v"

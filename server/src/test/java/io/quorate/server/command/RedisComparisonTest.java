@@ -1,7 +1,6 @@
 package io.quorate.server.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.core.command.RespConnection;
 import io.quorate.server.BesideRedis;
@@ -9,13 +8,11 @@ import io.quorate.server.RunningNode;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A real Redis and a node must reply with the same bytes to the same requests.
 @Tag("slow")
-@EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
 class RedisComparisonTest extends BesideRedis {
     private static void assertSame(String requests) throws IOException {
         String bytes = requests.replace(" | ", "\r\n") + "\r\nQUIT\r\n";
@@ -243,7 +240,7 @@ class RedisComparisonTest extends BesideRedis {
                 "XGROUP HELP | XINFO HELP",
             })
     void whatIsNewerThanRedis70IsAnsweredAlike(String requests) throws IOException {
-        assumeTrue(redis.version().isFollowed(), "the Redis to compare with is not 7.4");
+        redis.requireFollowedVersion();
         theSameIsAnsweredInBothVersionsOfTheProtocol(requests);
     }
 

@@ -25,7 +25,6 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,7 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Generated sequences of commands that change the state of a connection or of the server get the same bytes from a
 /// real Redis and from a node: loaded scripts and functions, databases, tracking.
 @Tag("slow")
-@EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
 class SessionComparisonTest {
     private static final int SEQUENCES = Integer.getInteger("sequences", 100);
     private static final int LENGTH = 30;

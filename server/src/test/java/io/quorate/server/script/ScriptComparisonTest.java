@@ -15,13 +15,11 @@ import java.util.Locale;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A real Redis and a node must reply with the same bytes to the same scripts.
 @Tag("slow")
-@EnabledIf("io.quorate.core.command.RedisServer#isInstalled")
 class ScriptComparisonTest extends BesideRedis {
     /// The entries of a file, with a line of three hyphens between them.
     static List<String> entries(String name) throws IOException {

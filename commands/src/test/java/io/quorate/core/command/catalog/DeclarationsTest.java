@@ -1,7 +1,6 @@
 package io.quorate.core.command.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
@@ -40,7 +39,6 @@ class DeclarationsTest {
     @Tag("slow")
     @Test
     void eachCommandIsDeclaredAsRedisDeclaresIt(@TempDir Path folder) throws IOException {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         try (RedisServer redis = RedisServer.start(folder)) {
             for (Command command : new CommandTable(DataCommands.all(CommandLimits.of(1))).listed()) {
                 if (isNewer(command)) continue;

@@ -1,7 +1,6 @@
 package io.quorate.core.command.key;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.core.command.CommandRunner;
 import io.quorate.core.command.ComparableReply;
@@ -50,7 +49,6 @@ class DumpsTest {
     @CsvSource({"-2, yes, 128", "3, no, 4"})
     void dumpsOfRedisAreRestored(String nodeSize, String isCompressed, String packed, @TempDir Path folder)
             throws IOException {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         String[] options = {
             "--enable-debug-command", "yes", "--rdbcompression", isCompressed,
             "--list-max-listpack-size", nodeSize, "--list-compress-depth", "1",
@@ -93,7 +91,6 @@ class DumpsTest {
 
     @Test
     void dumpsOfOlderServersAreReadAsByRedis(@TempDir Path folder) throws IOException {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         byte[] ziplist = Payloads.ziplist(ZIPLIST);
         byte[] scored = Payloads.ziplist("0161", "03312e35", "0162", "f3");
         String long14 = "4100" + "78".repeat(256);
@@ -119,7 +116,6 @@ class DumpsTest {
     @ParameterizedTest
     @EnumSource
     void streamsGoThereAndBack(CommandRunner.Where where, @TempDir Path folder) throws IOException {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         try (RedisServer redis = RedisServer.start(folder, "--enable-debug-command", "yes")) {
             var random = new SplittableRandom(ComparisonSeed.of(where.name()));
             for (int i = 0; i < STREAMS; i++) {
@@ -153,9 +149,8 @@ class DumpsTest {
     @ParameterizedTest
     @EnumSource
     void deadlinesOfFieldsGoThereAndBack(CommandRunner.Where where, @TempDir Path folder) throws IOException {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         try (RedisServer redis = RedisServer.start(folder, "--hash-max-listpack-entries", "20")) {
-            assumeTrue(redis.version().isFollowed(), "fields expire since Redis 7.4");
+            redis.requireFollowedVersion();
             var random = new SplittableRandom(ComparisonSeed.of(where.name()));
             for (int i = 0; i < TIMED_HASHES; i++) {
                 List<String> fields = IntStream.rangeClosed(0, random.nextInt(1 << random.nextInt(9)))
@@ -196,7 +191,6 @@ class DumpsTest {
     @ParameterizedTest
     @ValueSource(ints = {63, 125, 126, 127, 4_095, 16_378, 16_383, 2_097_146, 2_097_151})
     void elementsOfAnyLengthGoThereAndBack(int length, @TempDir Path folder) throws IOException {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         String longest = "" + (4 << 20);
         String[] options = {
             "--enable-debug-command", "yes", "--hash-max-listpack-value", longest, "--zset-max-listpack-value", longest

@@ -1,7 +1,6 @@
 package io.quorate.core.command.number;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.core.command.ComparisonSeed;
 import io.quorate.core.command.RedisServer;
@@ -73,7 +72,6 @@ class RealTextTest {
     @Tag("slow")
     @Test
     void numbersAreWrittenAsByRedis(@TempDir Path folder) throws IOException {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         var random = new SplittableRandom(ComparisonSeed.FIRST);
         try (RedisServer redis = RedisServer.start(folder)) {
             for (int i = 0; i < NUMBERS; i++) {

@@ -1,7 +1,6 @@
 package io.quorate.core.command.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.core.command.CommandRunner;
 import io.quorate.core.command.ComparableReply;
@@ -33,7 +32,6 @@ class StreamsTest {
     @ParameterizedTest
     @EnumSource
     void longStreamsBehaveAsInRedis(CommandRunner.Where where, @TempDir Path folder) throws IOException {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         try (RedisServer redis = RedisServer.start(folder)) {
             var ours = new CommandRunner(where, VALUE_BYTES_MAX);
             var random = new SplittableRandom(ComparisonSeed.of(where.name()));
@@ -55,7 +53,6 @@ class StreamsTest {
     @ParameterizedTest
     @EnumSource
     void idsMayReturnAsInRedis(CommandRunner.Where where, @TempDir Path folder) throws IOException {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         try (RedisServer redis = RedisServer.start(folder)) {
             var ours = new CommandRunner(where, VALUE_BYTES_MAX);
             var random = new SplittableRandom(ComparisonSeed.of(where.name()));
