@@ -1,5 +1,6 @@
 package io.quorate.cli.applications;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.applications.Application.Task;
@@ -35,18 +36,14 @@ class ApplicationsTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
-    /// The reign of the leader of all keys.
-    private record Reign(int leader, long epoch) {
-        static Reign of(ClusterProcesses cluster) throws IOException {
-            while (true) {
-                for (int node = 0; node < NODES; node++) {
-                    for (Partition each : ClusterReport.ask(cluster.admin(node)).partitions()) {
-                        if (each.isLedHere() && each.slotCount() == HashSlot.COUNT)
-                            return new Reign(node, each.epoch());
-                    }
-                }
+    /// The node that leads all keys; -1 if none does.
+    private static int leaderOf(ClusterProcesses cluster) throws IOException {
+        for (int node = 0; node < NODES; node++) {
+            for (Partition each : ClusterReport.ask(cluster.admin(node)).partitions()) {
+                if (each.isLedHere() && each.slotCount() == HashSlot.COUNT) return node;
             }
         }
+        return -1;
     }
 
     @BeforeAll
@@ -69,15 +66,12 @@ class ApplicationsTest {
     @Tag("faults")
     void applicationsWorkOnAClusterWithOnePartition() throws Exception {
         try (var cluster = ClusterProcesses.startWhole(NODES, folder)) {
-            Reign before = Reign.of(cluster);
+            int leader = await().until(() -> leaderOf(cluster), node -> node >= 0);
             // Through a node that has to forward all requests.
-            int port = cluster.port((before.leader() + 1) % NODES);
-            try (var applications = Applications.start(Application.ALL, port, cluster.port(before.leader()))) {
+            int port = cluster.port((leader + 1) % NODES);
+            try (var applications = Applications.start(Application.ALL, port, cluster.port(leader))) {
                 applications.awaitDone(JOBS);
-                List<Account> accounts = applications.finish();
-                // On a busy machine a leader may stand still for so long that it is replaced, as if it had died.
-                boolean isFaulty = !Reign.of(cluster).equals(before);
-                assertThat(accounts).allMatch(each -> isFaulty || each.isPerfect(), "without a fault");
+                assertThat(applications.finish()).as(cluster::output).allMatch(Account::isPerfect, "without a fault");
             }
         }
     }
@@ -86,12 +80,9 @@ class ApplicationsTest {
     @Tag("faults")
     void applicationsWorkOnASpreadCluster() throws Exception {
         try (var cluster = ClusterProcesses.startWithShards(NODES, folder, ClusterProcesses.BRIEF)) {
-            long before = newestEpochs(cluster);
             try (var applications = Applications.start(Application.ALL, cluster.port(0), cluster.port(1))) {
                 applications.awaitDone(JOBS);
-                List<Account> accounts = applications.finish();
-                boolean isFaulty = newestEpochs(cluster) != before;
-                assertThat(accounts).allMatch(each -> isFaulty || each.isPerfect(), "without a fault");
+                assertThat(applications.finish()).as(cluster::output).allMatch(Account::isPerfect, "without a fault");
             }
         }
     }
@@ -109,13 +100,6 @@ class ApplicationsTest {
             applications.awaitDone(JOBS);
             assertThat(applications.finish()).allMatch(Account::isPerfect, "without a fault");
         }
-    }
-
-    /// The sum of the epochs of all partitions, which grows with each change of a leader.
-    private static long newestEpochs(ClusterProcesses cluster) throws IOException {
-        return ClusterReport.ask(cluster.admin(2)).partitions().stream()
-                .mapToLong(Partition::epoch)
-                .sum();
     }
 
     /// First the applications' own node dies, so that they have to connect again; then one that leads a third of their

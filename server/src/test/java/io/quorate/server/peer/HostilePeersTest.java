@@ -43,13 +43,18 @@ class HostilePeersTest {
     @AfterEach
     void nodesAreStillServed() throws Exception {
         for (AutoCloseable other : others) other.close();
-        try (PeerNode two = node(2).open()) {
-            two.seeds(one.endpoint());
-            two.awaitLinks(one);
-            two.send(one, "still there");
-            one.awaitReceived(all -> all.contains("n2:still there"));
-        }
+        assertServes(2);
         one.close();
+    }
+
+    /// Asserts that a new node can connect, and that its frames arrive.
+    private void assertServes(int number) throws IOException {
+        try (PeerNode other = node(number).open()) {
+            other.seeds(one.endpoint());
+            other.awaitLinks(one);
+            other.send(one, "still there");
+            one.awaitReceived(all -> all.contains("n" + number + ":still there"));
+        }
     }
 
     private RawPeer dial() throws IOException {
@@ -248,7 +253,15 @@ class HostilePeersTest {
 
     @Test
     void manyThatDoNotIntroduceThemselvesKeepNobodyOut() throws IOException {
-        for (int i = 0; i < 2 * PeerNetwork.UNPROVEN_MAX; i++) dial();
+        List<RawPeer> strangers = new ArrayList<>();
+        for (int i = 0; i < 2 * PeerNetwork.UNPROVEN_MAX; i++) strangers.add(dial());
+        // The older half makes way for the newer half, which then has all the room for strangers.
+        for (RawPeer older : strangers.subList(0, PeerNetwork.UNPROVEN_MAX)) older.readAll();
+
+        assertServes(3);
+
+        // The newest stranger was connected all the time.
+        strangers.getLast().preamble().hello(5, 1).readHello();
     }
 
     @Test
