@@ -55,6 +55,9 @@
     <quorate.tags/>
     <quorate.spark.tags/>
     <quorate.module.tags>${quorate.tags}</quorate.module.tags>
+    <!-- The time-out of a test without @Timeout, and of its set-up. It is for tests that hang, so it has to hold on a
+         busy machine with two cores. -->
+    <quorate.timeout>20m</quorate.timeout>
     <!-- The jars of earlier releases. -->
     <quorate.released>${maven.multiModuleProjectDirectory}/cli/src/test/resources/released</quorate.released>
     <!-- The second level of tests turns the check of the API on. -->
@@ -475,6 +478,9 @@
             <quorate.spread>true</quorate.spread>
             <!-- For NoBugs, which fails a test if one of its nodes has written to QUORATE_BUG_FILE. -->
             <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+            <junit.jupiter.execution.timeout.default>${quorate.timeout}</junit.jupiter.execution.timeout.default>
+            <junit.jupiter.execution.timeout.mode>disabled_on_debug</junit.jupiter.execution.timeout.mode>
+            <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
           </systemPropertyVariables>
           <environmentVariables>
             <QUORATE_BUG_FILE>${project.build.directory}/node-bugs.log</QUORATE_BUG_FILE>
@@ -539,6 +545,20 @@
   </build>
 
   <profiles>
+    <!-- In a soak group, one test may take hours. -->
+    <profile>
+      <id>soak</id>
+      <activation>
+        <property>
+          <name>quorate.soak</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <quorate.timeout>24h</quorate.timeout>
+      </properties>
+    </profile>
+
     <!-- The four modules of the core. -->
     <profile>
       <id>pure</id>

@@ -10,6 +10,9 @@ first_seed=1001
 
 soak_groups="seeds faults release batch chaos"
 without_spark='!spark,!jobs,!examples/daily-report'
+# A test's time-out only interrupts it, which ends neither a computation nor a read from a socket. So in the first two
+# levels, the tests of a module are killed after this many seconds.
+module_timeout=-Dsurefire.timeout=5400
 storm_log=$root/target/storms.log
 lint_log=$root/target/lint.log
 
@@ -159,8 +162,8 @@ run_tests() {
     began=$root/target/tested
     : >"$began"
     case $level in
-    fast) verify 'none() | fast' -T 1C -pl "$without_spark" "$@" ;;
-    slow) verify slow -Djapicmp.skip=false -Dquorate.spark.tags=slow "$@" ;;
+    fast) verify 'none() | fast' "$module_timeout" -T 1C -pl "$without_spark" "$@" ;;
+    slow) verify slow "$module_timeout" -Djapicmp.skip=false -Dquorate.spark.tags=slow "$@" ;;
     soak) soak "$@" ;;
     renew-seeds) verify rules -Dquorate.soak=true -pl sim -am "$@" ;;
     chosen) verify '' "$@" ;;
