@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import static io.quorate.core.Waiting.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,8 +36,6 @@ class SecureClusterTest {
     private static final String ADMIN = " --user admin --password-file certs/admin.password";
     /// The errors of a cluster whose leaders are still taking over.
     private static final String PASSING = "(TRYAGAIN|CLUSTERDOWN|NOQUORUM|LOADING|UNCERTAIN) .*";
-    /// The longest time for which a request is repeated.
-    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
     /// Below the ports that the system hands out, and away from those of `dev`.
     private static final int FIRST_BASE = 11_001;
 
@@ -113,15 +111,7 @@ class SecureClusterTest {
 
     /// The first output of redis-cli that does not ask to try again: leaders may still be taking over.
     private String answer(String line) throws IOException {
-        long began = System.nanoTime();
-        while (true) {
-            String said = shell(line);
-            if (!said.matches(PASSING) || isLate(began) || Thread.interrupted()) return said;
-        }
-    }
-
-    private static boolean isLate(long beganNanos) {
-        return System.nanoTime() - beganNanos > PATIENCE_NANOS;
+        return await().until(() -> shell(line), said -> !said.matches(PASSING));
     }
 
     private String shell(String line) throws IOException {
@@ -177,10 +167,7 @@ class SecureClusterTest {
                         1, folder.resolve("old"), _ -> List.of("partition=one", "requirepass-file=" + password));
                 var client = new RespClient(old.port(0))) {
             client.call("AUTH", new String("pässword".getBytes(UTF_8), ISO_8859_1));
-            long began = System.nanoTime();
-            Object reply;
-            do reply = client.ask("SET", "imported", "value");
-            while (reply instanceof RespClient.Refused(String why) && why.matches(PASSING) && !isLate(began));
+            Object reply = await().until(() -> client.ask("SET", "imported", "value"), each -> !(each instanceof RespClient.Refused(String why) && why.matches(PASSING)));
             assertThat(reply).isEqualTo("OK");
             Run copied = quorate("import --from 127.0.0.1:" + old.port(0) + " --from-password-file " + password
                     + " --to rediss://127.0.0.1:7001 --state data/state" + TLS + ADMIN);

@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,9 +17,7 @@ public final class AdminAnswers {
 
     /// The first response for which the shard was not too slow.
     public static String inTime(Exchange exchange) throws IOException {
-        String response = exchange.run();
-        while (response.startsWith("HTTP/1.1 503 ") && !Thread.interrupted()) response = exchange.run();
-        return response;
+        return await().until(exchange::run, response -> !response.startsWith("HTTP/1.1 503 "));
     }
 
     /// As [#inTime], for a request to a port without TLS.

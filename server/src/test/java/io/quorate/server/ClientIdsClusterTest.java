@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -111,7 +112,7 @@ class ClientIdsClusterTest {
             String id = Long.toString(idOf(writer));
             assertThat(operator.ask("CLIENT PAUSE 60000 WRITE", 1)).isEqualTo("+OK");
             writer.send("SET paused 1");
-            while (!operator.ask("CLIENT LIST ID " + id, 3).contains("cmd=set")) Thread.onSpinWait();
+            await().until(() -> operator.ask("CLIENT LIST ID " + id, 3).contains("cmd=set"));
             assertThat(operator.ask("EXISTS paused", 1)).isEqualTo(":0");
             assertThat(operator.ask("CLIENT UNPAUSE", 1)).isEqualTo("+OK");
             assertThat(writer.read(1)).isEqualTo("+OK");
@@ -162,7 +163,7 @@ class ClientIdsClusterTest {
                 id = idOf(leaving);
                 leaving.send(writes("l", 150));
             }
-            while (!other.clientList(id).isEmpty()) Thread.onSpinWait();
+            await().until(() -> other.clientList(id).isEmpty());
             assertThat(other.keys("l*")).hasSize(150);
         }
     }

@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -80,7 +81,7 @@ class ClockGuardTest {
     private void startAll() throws StartException {
         nodes.clear();
         for (Configuration configuration : configurations) nodes.add(Node.start(configuration));
-        for (Node node : nodes) while (node.whyNotReady().isPresent()) Thread.onSpinWait();
+        for (Node node : nodes) await().until(() -> node.whyNotReady().isEmpty());
     }
 
     @AfterEach
@@ -99,9 +100,7 @@ class ClockGuardTest {
 
     /// The alarms of a node once there is one about its clock, or none.
     private String alarms(int node, boolean isClockWrong) throws IOException {
-        String info = ask(node, "INFO quorate");
-        while (info.contains(ALARM) != isClockWrong) info = ask(node, "INFO quorate");
-        return info;
+        return await().until(() -> ask(node, "INFO quorate"), info -> info.contains(ALARM) == isClockWrong);
     }
 
     private String page(int node, String path) throws Exception {
@@ -157,7 +156,7 @@ class ClockGuardTest {
             assertThat(ask(1, "GET device:1")).startsWith("$5\r\nnewer\r\n");
             setClock(1, 0);
             assertMeasured(2, 0);
-            while (ask(2, "INFO quorate").contains("the clock of")) Thread.onSpinWait();
+            await().until(() -> !ask(2, "INFO quorate").contains("the clock of"));
             alarms(1, false);
             assertThat(ask(1, "WITHRECEIPT SET device:1 own")).contains("+OK", "answered-by\r\n$2\r\nn1\r\n");
             assertThat(ask(2, "GET device:1")).startsWith("$3\r\nown\r\n");
@@ -171,13 +170,11 @@ class ClockGuardTest {
 
     /// Repeats a request until its reply is no error.
     private static String surely(Asked node, String request) throws IOException {
-        String reply = node.ask(request);
-        while (reply.startsWith("-")) reply = node.ask(request);
-        return reply;
+        return await().until(() -> node.ask(request), reply -> !reply.startsWith("-"));
     }
 
     private static void awaitInfo(Asked node, String text, boolean isThere) throws IOException {
-        while (node.ask("INFO quorate").contains(text) != isThere) Thread.onSpinWait();
+        await().until(() -> node.ask("INFO quorate").contains(text) == isThere);
     }
 
     private Asked node(int number) {
@@ -193,7 +190,8 @@ class ClockGuardTest {
             surely(node, "SET " + table + "goes" + i + " v PX 1");
         }
         for (int i = 0; i < KEYS; i++) {
-            while (!surely(node, "GET " + table + "goes" + i).startsWith("$-1")) Thread.onSpinWait();
+            String expiring = "GET " + table + "goes" + i;
+            await().until(() -> surely(node, expiring).startsWith("$-1"));
         }
     }
 
@@ -224,7 +222,7 @@ class ClockGuardTest {
                 .startsWith("+OK");
         for (int node = 1; node <= NODES; node++) setClock(node, DAY_MILLIS);
         long inHalfADay = System.currentTimeMillis() + DAY_MILLIS / 2;
-        while (number(surely(node(1), "WATERMARK default")) < inHalfADay) Thread.onSpinWait();
+        await().until(() -> number(surely(node(1), "WATERMARK default")) >= inHalfADay);
         surely(node(1), "SET device:1 ahead");
         long token = number(surely(node(1), "LOCK first 1"));
         for (int node = 1; node <= NODES; node++) setClock(node, 0);

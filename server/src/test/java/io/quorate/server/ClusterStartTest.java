@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import static io.quorate.core.Waiting.await;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -78,7 +79,7 @@ class ClusterStartTest {
     @Test
     void aNodeThatIsNotOnItsOwnListWaitsForAClusterThere() throws Exception {
         Node node = start("join=127.0.0.2:1,127.0.0.3:1", "name=n1");
-        while (!node.whyNotReady().orElseThrow().contains("is not on its own list")) {}
+        await().until(() -> node.whyNotReady().orElseThrow().contains("is not on its own list"));
         node.stop();
         assertThat(node.awaitEnd()).isZero();
     }
@@ -91,7 +92,7 @@ class ClusterStartTest {
         assertThat(alone.awaitEnd()).isZero();
         int own = FreePorts.next();
         Node waiting = start("join=127.0.0.1:" + own + ",127.0.0.1:" + FreePorts.next(), "peer-port=" + own, "name=n1");
-        while (!waiting.whyNotReady().orElseThrow().contains("waits for")) {}
+        await().until(() -> waiting.whyNotReady().orElseThrow().contains("waits for"));
         waiting.stop();
         assertThat(waiting.awaitEnd()).isZero();
         Node again = start();
@@ -107,7 +108,7 @@ class ClusterStartTest {
         int other = FreePorts.next();
         Node node = start("join=127.0.0.1:" + own + ",127.0.0.1:" + other, "peer-port=" + own, "name=n1");
         String waits = "waits for [127.0.0.1:" + other + "]";
-        while (!node.whyNotReady().orElseThrow().contains(waits)) {}
+        await().until(() -> node.whyNotReady().orElseThrow().contains(waits));
         node.stop();
         assertThat(node.awaitEnd()).isZero();
     }

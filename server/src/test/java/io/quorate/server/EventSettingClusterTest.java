@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.server.client.RespClient;
@@ -29,9 +30,9 @@ class EventSettingClusterTest {
     }
 
     /// A node that starts, or that was slow to answer, has the value a moment later.
-    private static void await(int port, String letters) throws IOException {
+    private static void awaitLetters(int port, String letters) throws IOException {
         try (var client = new RespClient(port)) {
-            while (!List.of(NAME, letters).equals(client.ask("CONFIG", "GET", NAME))) Thread.onSpinWait();
+            await().until(() -> List.of(NAME, letters).equals(client.ask("CONFIG", "GET", NAME)));
         }
     }
 
@@ -51,11 +52,11 @@ class EventSettingClusterTest {
         try (var cluster = QuorateCluster.start(3, folder)) {
             set(cluster.port(0), "E$");
             cluster.stop(0);
-            await(cluster.port(1), "$E");
-            await(cluster.port(2), "$E");
+            awaitLetters(cluster.port(1), "$E");
+            awaitLetters(cluster.port(2), "$E");
             assertAllKeysHaveEvents(cluster.port(1));
             cluster.start(0);
-            await(cluster.port(0), "$E");
+            awaitLetters(cluster.port(0), "$E");
 
             for (int node = 0; node < 3; node++) cluster.stop(node);
             cluster.begin(1);
@@ -68,7 +69,7 @@ class EventSettingClusterTest {
             cluster.start(1);
 
             set(cluster.port(2), "");
-            for (int node = 0; node < 3; node++) await(cluster.port(node), "");
+            for (int node = 0; node < 3; node++) awaitLetters(cluster.port(node), "");
         }
     }
 
@@ -79,7 +80,7 @@ class EventSettingClusterTest {
             client.call("MULTI");
             client.call("CONFIG", "SET", NAME, "KA");
             assertThat(client.ask("EXEC")).isEqualTo(List.of("OK"));
-            await(cluster.port(1), "AK");
+            awaitLetters(cluster.port(1), "AK");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.server.client.RespClient;
@@ -38,9 +39,9 @@ class KeyspaceClusterTest {
     }
 
     /// Leaders report their counts a moment later.
-    private static void await(int port, String keyspace) throws IOException {
+    private static void awaitKeyspace(int port, String keyspace) throws IOException {
         try (var client = new RespClient(port)) {
-            while (!client.text("INFO", "keyspace").equals(keyspace)) Thread.onSpinWait();
+            await().until(() -> client.text("INFO", "keyspace").equals(keyspace));
         }
     }
 
@@ -49,14 +50,14 @@ class KeyspaceClusterTest {
         try (var cluster = QuorateCluster.start(3, folder)) {
             fill(cluster.port(0));
             int spare = cluster.join();
-            for (int node = 0; node < cluster.size(); node++) await(cluster.port(node), ALL);
+            for (int node = 0; node < cluster.size(); node++) awaitKeyspace(cluster.port(node), ALL);
             try (var direct = new RespClient(cluster.directPort(spare))) {
                 assertThat(direct.text("INFO", "keyspace")).isEqualTo("# Keyspace\r\n");
             }
             try (var client = new RespClient(cluster.port(spare))) {
                 client.call("FLUSHALL");
             }
-            for (int node = 0; node < cluster.size(); node++) await(cluster.port(node), "# Keyspace\r\n");
+            for (int node = 0; node < cluster.size(); node++) awaitKeyspace(cluster.port(node), "# Keyspace\r\n");
         }
     }
 
@@ -65,9 +66,9 @@ class KeyspaceClusterTest {
         try (var cluster = QuorateCluster.start(3, folder)) {
             fill(cluster.port(0));
             cluster.stop(1);
-            await(cluster.port(0), ALL);
+            awaitKeyspace(cluster.port(0), ALL);
             cluster.start(1);
-            await(cluster.port(1), ALL);
+            awaitKeyspace(cluster.port(1), ALL);
         }
     }
 }

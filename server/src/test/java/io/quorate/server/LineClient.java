@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import static io.quorate.core.Waiting.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.BufferedReader;
@@ -61,14 +62,12 @@ final class LineClient implements AutoCloseable {
 
     /// The first line of the reply. The request is repeated while a cluster cannot carry it out for the moment.
     String served(String request) throws IOException {
-        String reply = ask(request, 1);
-        while (reply.matches("-(TRYAGAIN|CLUSTERDOWN|NOQUORUM) .*")) reply = ask(request, 1);
-        return reply;
+        return await().until(() -> ask(request, 1), reply -> !reply.matches("-(TRYAGAIN|CLUSTERDOWN|NOQUORUM) .*"));
     }
 
     /// Asks until the reply is as expected: the nodes learn of each other's subscribers a moment later.
     void askUntil(String request, int count, String expected) throws IOException {
-        while (!ask(request, count).equals(expected)) Thread.onSpinWait();
+        await().until(() -> ask(request, count), expected::equals);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Adds, replaces and removes nodes of a real cluster while it serves.
 class MembersTest {
     private static final int KEYS = 200;
-    private static final long LOOK_NANOS = 50_000_000;
 
     @TempDir
     private Path folder;
@@ -46,7 +45,6 @@ class MembersTest {
     }
 
     private static Config report(QuorateCluster cluster, int node) throws IOException {
-        LockSupport.parkNanos(LOOK_NANOS); // without a pause, this loop would take the processor from the nodes
         String reply = ask(cluster, node, "NODE REPORT");
         return ConfigFactory.parseString(reply.substring(reply.indexOf('\n')));
     }
@@ -56,7 +54,7 @@ class MembersTest {
     }
 
     private static void awaitInPlace(QuorateCluster cluster, int node) throws IOException {
-        while (!partitions(cluster, node).stream().allMatch(partition -> partition.getBoolean("in-place"))) {}
+        await().until(() -> partitions(cluster, node).stream().allMatch(partition -> partition.getBoolean("in-place")));
     }
 
     private static long heldBy(QuorateCluster cluster, int node, String name) throws IOException {
@@ -143,7 +141,7 @@ class MembersTest {
             assertWritten(cluster, 1, "a");
             assertThat(ask(cluster, 1, "NODE REMOVE n9")).startsWith("-ERR no node of this cluster is named n9");
             cluster.stop(2);
-            while (!report(cluster, 1).toString().contains("suspect")) {}
+            await().until(() -> report(cluster, 1).toString().contains("suspect"));
             assertThat(ask(cluster, 1, "NODE REMOVE n2")).startsWith("-ERR some keys then lie on");
         }
     }
@@ -159,19 +157,17 @@ class MembersTest {
             awaitInPlace(cluster, 2);
             assertThat(heldBy(cluster, 2, "n3"))
                     .isEqualTo(partitions(cluster, 2).size());
-            while (!report(cluster, 0).getStringList("alarms").isEmpty()) {}
+            await().until(() -> report(cluster, 0).getStringList("alarms").isEmpty());
 
             assertThat(ask(cluster, 0, "TABLE CREATE pair n=2")).isEqualTo("+OK\r\n");
             cluster.stop(2);
             Files.move(folder.resolve("n3"), folder.resolve("lost-again"));
             cluster.begin(2);
-            while (report(cluster, 0).getStringList("alarms").stream()
-                    .noneMatch(alarm -> alarm.matches("n3 has returned.*`quorate node remove n3 --force`.*"))) {}
+            await().until(() -> report(cluster, 0).getStringList("alarms").stream()
+                    .anyMatch(alarm -> alarm.matches("n3 has returned.*`quorate node remove n3 --force`.*")));
             assertThat(ask(cluster, 0, "NODE REMOVE n3 FORCE")).doesNotStartWith("-");
-            while (report(cluster, 0).getConfigList("members").stream()
-                            .filter(member -> member.getString("state").equals("member"))
-                            .count()
-                    < 3) {}
+            await().until(() -> report(cluster, 0).getConfigList("members").stream()
+                    .filter(member -> member.getString("state").equals("member")).count() >= 3);
             awaitInPlace(cluster, 0);
             assertWritten(cluster, 0, "a");
         }

@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -43,8 +44,7 @@ class OlderFolderTest {
 
     /// A write right after a change of leaders may be uncertain, and this one can be repeated.
     private static void write(int port) throws IOException {
-        String reply = served(port, "SET key value");
-        while (reply.startsWith("-UNCERTAIN")) reply = served(port, "SET key value");
+        String reply = await().until(() -> served(port, "SET key value"), each -> !each.startsWith("-UNCERTAIN"));
         assertThat(reply).isEqualTo("+OK");
     }
 

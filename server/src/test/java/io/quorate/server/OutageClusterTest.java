@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 class OutageClusterTest {
     private static final int KEYS = 30;
     private static final int REPLY_MILLIS = 120_000;
-    private static final long LOOK_NANOS = 100_000_000;
 
     @TempDir
     private Path folder;
@@ -38,17 +37,13 @@ class OutageClusterTest {
     }
 
     /// Repeats a request, which must be harmless to repeat, until the reply is the awaited one.
-    private static Object await(QuorateCluster cluster, String request, Predicate<Object> isAwaited)
+    private static Object awaitReply(QuorateCluster cluster, String request, Predicate<Object> isAwaited)
             throws IOException {
-        while (true) {
-            Object reply = ask(cluster, request);
-            if (isAwaited.test(reply)) return reply;
-            LockSupport.parkNanos(LOOK_NANOS);
-        }
+        return await().until(() -> ask(cluster, request), isAwaited);
     }
 
     private static Object served(QuorateCluster cluster, String request) throws IOException {
-        return await(cluster, request, reply -> !(reply instanceof RespClient.Refused));
+        return awaitReply(cluster, request, reply -> !(reply instanceof RespClient.Refused));
     }
 
     private static void create(QuorateCluster cluster, String table, String options) throws IOException {
@@ -62,7 +57,7 @@ class OutageClusterTest {
 
     private static void loseThird(QuorateCluster cluster) throws IOException {
         cluster.stop(2);
-        await(cluster, "NODE REPORT", report -> report.toString().contains("suspect"));
+        awaitReply(cluster, "NODE REPORT", report -> report.toString().contains("suspect"));
     }
 
     private static boolean isInPlace(Object report) {
@@ -100,10 +95,10 @@ class OutageClusterTest {
             assertThat(ask(cluster, "NODE REPLACE n3 n4 FORCE").toString())
                     .containsPattern("table lone: \\d+ of 64 partitions have no replica left")
                     .containsPattern("table two: \\d+ of 64 partitions are rebuilt");
-            await(cluster, "NODE REPORT", OutageClusterTest::isInPlace);
+            awaitReply(cluster, "NODE REPORT", OutageClusterTest::isInPlace);
             assertThat(count(cluster, "two")).isEqualTo(KEYS);
             assertThat(count(cluster, "lone")).isBetween(1, KEYS - 1);
-            await(cluster, "KEYS gone:*", List.of()::equals);
+            awaitReply(cluster, "KEYS gone:*", List.of()::equals);
             assertThat(served(cluster, "DBSIZE")).isEqualTo(1L + KEYS + count(cluster, "lone"));
             cluster.begin(2);
             cluster.awaitEnd(2);

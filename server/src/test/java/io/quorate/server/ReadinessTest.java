@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.server.config.FreePorts;
@@ -34,7 +35,7 @@ class ReadinessTest {
             } while (!answer.endsWith("catching up: not connected with n3\n"));
 
             cluster.stop(2);
-            while (!readiness(port).startsWith("HTTP/1.1 200")) {}
+            await().until(() -> readiness(port).startsWith("HTTP/1.1 200"));
         }
     }
 
@@ -45,7 +46,8 @@ class ReadinessTest {
             for (int node = 0; node < 3; node++) cluster.stop(node);
             for (int node = 0; node < 3; node++) {
                 cluster.start(node);
-                while (!readiness(ports.get(node)).startsWith("HTTP/1.1 200")) {}
+                int port = ports.get(node);
+                await().until(() -> readiness(port).startsWith("HTTP/1.1 200"));
             }
             for (int port : ports) assertThat(readiness(port)).doesNotContain("catching up");
         }

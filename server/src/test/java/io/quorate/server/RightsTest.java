@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -278,8 +279,7 @@ class RightsTest {
                 "FUNCTION LOAD \"#!lua name=spin\\nredis.register_function('spin', function() while true do end end)\"",
                 2);
         admin.send("FCALL spin 1 foreign");
-        String seen = "";
-        while (!seen.contains("spin")) seen = node.talk("AUTH u any\r\nFUNCTION STATS\r\nQUIT\r\n");
+        String seen = await().until(() -> node.talk("AUTH u any\r\nFUNCTION STATS\r\nQUIT\r\n"), stats -> stats.contains("spin"));
         String whole = asDefault("FUNCTION STATS\r\nFUNCTION KILL");
         admin.read(1);
 

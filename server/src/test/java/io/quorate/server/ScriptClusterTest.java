@@ -1,11 +1,13 @@
 package io.quorate.server;
 
+import static io.quorate.core.Waiting.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -129,8 +131,8 @@ class ScriptClusterTest {
                 "#!lua name=loops\nredis.register_function('endless', function() while true do end end)");
         try (var client = new LineClient(cluster.port(0))) {
             client.send("FCALL endless 1 looped");
-            for (int node = 0; node < NODES; node++)
-                while (!ask(node, "FUNCTION", "STATS").contains("endless")) Thread.onSpinWait();
+            for (int node : IntStream.range(0, NODES).toArray())
+                await().until(() -> ask(node, "FUNCTION", "STATS").contains("endless"));
             assertThat(ask(1, "FUNCTION", "KILL")).isEqualTo("+OK");
             assertThat(client.read(1)).startsWith("-ERR Script killed by user");
         }

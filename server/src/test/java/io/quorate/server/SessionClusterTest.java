@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.server.config.Configuration;
@@ -65,7 +66,7 @@ class SessionClusterTest {
             }
             nodes.add(Node.start(configuration));
         }
-        for (Node node : nodes) while (node.whyNotReady().isPresent()) Thread.onSpinWait();
+        for (Node node : nodes) await().until(() -> node.whyNotReady().isEmpty());
     }
 
     @AfterEach
@@ -83,9 +84,7 @@ class SessionClusterTest {
 
     /// Repeats requests until their replies are as awaited.
     private String until(Predicate<String> isAwaited, int node, String... requests) throws IOException {
-        String replies = ask(node, requests);
-        while (!isAwaited.test(replies)) replies = ask(node, requests);
-        return replies;
+        return await().until(() -> ask(node, requests), isAwaited);
     }
 
     /// The replies of a node that knows a leader.

@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -166,7 +167,7 @@ class StoredSettingsTest {
             assertThat(ask(cluster.port(1), "CONFIG", "SET", "maxmemory", "2000000"))
                     .isEqualTo("OK");
             cluster.start(0);
-            while (!get(cluster.port(1), "maxmemory").equals("102400")) Thread.onSpinWait();
+            await().until(() -> get(cluster.port(1), "maxmemory").equals("102400"));
         }
     }
 }

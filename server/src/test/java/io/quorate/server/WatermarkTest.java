@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -42,11 +43,10 @@ class WatermarkTest {
     /// Asks until the watermark has passed the present time.
     private static long awaitNow(int port, String table) throws IOException {
         long now = System.currentTimeMillis();
-        while (true) {
-            Mark mark = watermark(port, table);
+        return await().until(() -> watermark(port, table), mark -> {
             assertThat(mark.millis()).isLessThanOrEqualTo(System.currentTimeMillis());
-            if (mark.millis() >= now && mark.isMoving()) return mark.millis();
-        }
+            return mark.millis() >= now && mark.isMoving();
+        }).millis();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorate.storage;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.store.OrderedStore;
@@ -81,7 +82,7 @@ class CancelledCompactionTest {
         letRocksCompact(true);
         awaitCompactions(1);
         looking.start();
-        await(() -> Arrays.stream(looking.getStackTrace())
+        await().until(() -> Arrays.stream(looking.getStackTrace())
                 .anyMatch(frame -> frame.getMethodName().equals("compactRange")));
 
         cancel();
@@ -106,7 +107,7 @@ class CancelledCompactionTest {
         assertThat(files()).containsAll(before).hasSize(before.size() + 1);
     }
 
-    private void cancel() throws InterruptedException, RocksDBException {
+    private void cancel() throws InterruptedException {
         compactions.cancel();
         database.pace().end();
         looking.join();
@@ -119,19 +120,8 @@ class CancelledCompactionTest {
                 .build());
     }
 
-    private void awaitCompactions(long count) throws RocksDBException, InterruptedException {
-        await(() -> db.getLongProperty("rocksdb.num-running-compactions") == count);
-    }
-
-    private interface Condition {
-        boolean holds() throws RocksDBException;
-    }
-
-    private static void await(Condition condition) throws RocksDBException, InterruptedException {
-        while (!condition.holds()) {
-            if (Thread.interrupted()) throw new InterruptedException();
-            Thread.onSpinWait();
-        }
+    private void awaitCompactions(long count) {
+        await().until(() -> db.getLongProperty("rocksdb.num-running-compactions") == count);
     }
 
     private List<String> files() {

@@ -1,5 +1,6 @@
 package io.quorate.storage;
 
+import static io.quorate.core.Waiting.await;
 import static io.quorate.storage.StoreDriver.answerOf;
 import static io.quorate.storage.StoreDriver.put;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,8 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -29,9 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 class FullDiskTest {
     private static final OrderedStore.Outcome DONE = new OrderedStore.Outcome.Done();
     private static final int VALUE_BYTES = 64 * 1024;
-    private static final long TRY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-    /// Tries in one minute.
-    private static final int TRIES_MAX = 3_000;
     /// The smallest write buffers, so that rows soon reach the disk.
     private static final RocksConfig SMALL = new RocksConfig(8 << 20, 1 << 20, 2, 1, 100, 2);
 
@@ -169,13 +165,8 @@ class FullDiskTest {
     /// Retries until it succeeds, as the shard does: RocksDB checks for free space every five seconds and does not
     /// report when it has resumed.
     private static void retry(Supplier<OrderedStore.Outcome> refused) {
-        for (int tried = 0; tried < TRIES_MAX; tried++) {
-            OrderedStore.Outcome outcome = refused.get();
-            if (outcome.equals(DONE)) return;
-            assertThat(outcome).isInstanceOf(OrderedStore.Outcome.NoSpace.class);
-            LockSupport.parkNanos(TRY_PAUSE_NANOS);
-        }
-        throw new AssertionError("there is room again, and the store still refuses");
+        OrderedStore.Outcome outcome = await().alias("there is room again").until(refused::get, each -> !(each instanceof OrderedStore.Outcome.NoSpace));
+        assertThat(outcome).isEqualTo(DONE);
     }
 
     private OrderedStore.Outcome apply(StoreDriver driver) {

@@ -1,5 +1,6 @@
 package io.quorate.cli.backup;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -270,10 +271,10 @@ class S3BackupTest {
 
             store.answer(head -> head.matches("(?is)POST .*|DELETE .*|.*if-none-match: .*") ? 501 : 0);
             client.call("CONFIG", "SET", "backup.to", at("plain"));
-            while (!client.text("INFO").contains("cannot be deleted") && !Thread.interrupted()) {}
+            await().until(() -> client.text("INFO").contains("cannot be deleted"));
             String first = s3.keys("plain/").getFirst();
             store.answer(head -> head.matches("(?is)POST .*|.*if-none-match: .*") ? 501 : 0);
-            while (client.text("INFO").contains("cannot be deleted") && !Thread.interrupted()) {}
+            await().until(() -> !client.text("INFO").contains("cannot be deleted"));
             assertThat(s3.keys("plain/")).doesNotContain(first).anyMatch(key -> key.endsWith("/BACKUP"));
         } finally {
             stop(node);
@@ -297,16 +298,15 @@ class S3BackupTest {
         try (var client = new RespClient(node.port())) {
             client.call("SET", "k", "v");
             Set<String> seen = new TreeSet<>();
-            while (seen.isEmpty() && !Thread.interrupted()) seen.addAll(complete());
+            awaitBackups(seen, 1);
             String abandoned =
                     seen.iterator().next().replaceFirst("/.*Z-(.*)/BACKUP", "/2001-01-01T00-00-00Z-$1/abandoned");
             s3.put(abandoned, new byte[] {1});
-            while (seen.size() < 4 && !Thread.interrupted()) seen.addAll(complete());
+            awaitBackups(seen, 4);
             assertThat(client.text("INFO")).doesNotContain("backup in s3");
 
             client.call("CONFIG", "SET", "backup.to", "s3://missing/nightly", "backup.alarm-after", "1s");
-            String info = "";
-            while (!info.contains("there is no bucket missing") && !Thread.interrupted()) info = client.text("INFO");
+            String info = await().until(() -> client.text("INFO"), text -> text.contains("there is no bucket missing"));
             assertThat(info).contains("there is no backup in s3://missing/nightly");
             assertThat(complete()).hasSize(2).doesNotContain(seen.iterator().next());
             assertThat(s3.keys("nightly/")).containsAll(foreign).noneMatch(key -> key.endsWith("abandoned"));
@@ -318,11 +318,19 @@ class S3BackupTest {
         Node empty = single(folder.resolve("empty"), settings);
         try {
             Set<String> seen = new TreeSet<>();
-            while (seen.size() < 6 && !Thread.interrupted()) seen.addAll(complete());
+            awaitBackups(seen, 6);
             assertThat(complete()).containsAll(ofLostDisk);
         } finally {
             stop(empty);
         }
+    }
+
+    /// Collects the complete backups, of which the node deletes the older ones, until so many have been seen.
+    private void awaitBackups(Set<String> seen, int count) {
+        await().until(() -> {
+            seen.addAll(complete());
+            return seen.size() >= count;
+        });
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorate.cli.clients;
 
+import static io.quorate.core.Waiting.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,10 +43,6 @@ class HostileClientsTest {
     @SuppressWarnings("NullAway.Init") // started before the first test
     private static ClusterProcesses nodes;
 
-    private interface Condition {
-        boolean isMet() throws IOException;
-    }
-
     @BeforeAll
     static void start() throws IOException {
         nodes = ClusterProcesses.start(NODES, folder, ClusterProcesses.BRIEF);
@@ -56,17 +53,12 @@ class HostileClientsTest {
         nodes.close();
     }
 
-    private static void await(String what, Condition condition) throws IOException {
-        long deadline = System.nanoTime() + WITHIN_NANOS;
-        while (!condition.isMet()) assertThat(System.nanoTime()).as(what).isLessThan(deadline);
-    }
-
     @AfterEach
     void clientsLeaveNothingBehind() throws IOException {
         for (int node = 0; node < NODES; node++) {
             try (var client = new RespClient(nodes.port(node))) {
-                await("only one client is left", () -> figure(client, "clients", "connected_clients") == 1);
-                await("memory comes back", () -> figure(client, "memory", "mem_clients_normal") < IDLE_BYTES_MAX);
+                await().alias("only one client is left").until(() -> figure(client, "clients", "connected_clients") == 1);
+                await().alias("memory comes back").until(() -> figure(client, "memory", "mem_clients_normal") < IDLE_BYTES_MAX);
             }
         }
     }

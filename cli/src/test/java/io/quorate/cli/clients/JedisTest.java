@@ -1,5 +1,6 @@
 package io.quorate.cli.clients;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -104,7 +105,7 @@ class JedisTest {
         assertThat(jedis.persist(key + "e")).isEqualTo(1);
         assertThat(jedis.ttl(key + "e")).isEqualTo(-1);
         assertThat(jedis.pexpire(key + "e", 1)).isEqualTo(1);
-        while (jedis.get(key + "e") != null) Thread.onSpinWait();
+        await().until(() -> jedis.get(key + "e") == null);
 
         // A pipeline over all nodes
         List<Response<String>> replies = new ArrayList<>();

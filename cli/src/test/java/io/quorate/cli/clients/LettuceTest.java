@@ -1,5 +1,6 @@
 package io.quorate.cli.clients;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -120,7 +121,7 @@ class LettuceTest {
         assertThat(redis.persist(key + "e")).isTrue();
         assertThat(redis.ttl(key + "e")).isEqualTo(-1);
         assertThat(redis.pexpire(key + "e", 1)).isTrue();
-        while (redis.get(key + "e") != null) Thread.onSpinWait();
+        await().until(() -> redis.get(key + "e") == null);
 
         // A pipeline over all nodes
         List<RedisFuture<String>> replies = new ArrayList<>();

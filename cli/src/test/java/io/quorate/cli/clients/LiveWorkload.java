@@ -1,5 +1,8 @@
 package io.quorate.cli.clients;
 
+import static io.quorate.core.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.core.partition.HashSlot;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
@@ -223,17 +226,12 @@ final class LiveWorkload implements AutoCloseable {
     ///
     /// @param witness a connection to that node
     void awaitMaps(RespClient witness) throws IOException {
-        long deadline = System.nanoTime() + WITHIN_NANOS;
-        while (true) {
+        await().untilAsserted(() -> {
             SlotMap map = SlotMap.of(witness);
-            List<String> behind = applications.stream()
-                    .filter(each -> each.isCluster && !each.knows(map))
-                    .map(each -> each.name)
-                    .toList();
-            if (behind.isEmpty()) return;
-            if (System.nanoTime() > deadline) throw new AssertionError("these know other leaders: " + behind);
-            LockSupport.parkNanos(THINK_NANOS);
-        }
+            assertThat(applications.stream().filter(each -> each.isCluster && !each.knows(map)).map(each -> each.name))
+                    .as("clients that know other leaders")
+                    .isEmpty();
+        });
     }
 
     /// Stops the applications, each after its current reply.

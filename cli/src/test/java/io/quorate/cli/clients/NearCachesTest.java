@@ -1,5 +1,6 @@
 package io.quorate.cli.clients;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lettuce.core.RedisURI;
@@ -12,6 +13,7 @@ import io.quorate.cli.node.Launched;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,8 +33,7 @@ import redis.clients.jedis.csc.CacheConfig;
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 class NearCachesTest {
     private static final int KEYS = 50;
-    private static final long PATIENCE_NANOS = 10_000_000_000L;
-    private static final long TAKEOVER_NANOS = 60_000_000_000L;
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     @RegisterExtension
     private static final SharedCluster CLUSTER = new SharedCluster();
@@ -65,7 +66,7 @@ class NearCachesTest {
                     assertThat(reader.get(key)).isEqualTo("before");
                 writer.set(key, "after");
                 // The message may still be on its way, and arrives without another request.
-                while (!"after".equals(reader.get(key))) Thread.onSpinWait();
+                await().until(() -> "after".equals(reader.get(key)));
             }
             assertThat(reader.getCache().getStats().getHitCount()).isPositive();
         }
@@ -85,10 +86,7 @@ class NearCachesTest {
                 writer.set(key, "before");
                 assertThat(cache.get(key)).isEqualTo("before");
                 writer.set(key, "after");
-                long deadline = System.nanoTime() + PATIENCE_NANOS;
-                while (!"after".equals(cache.get(key))) {
-                    assertThat(System.nanoTime()).as("%s stays old", key).isLessThan(deadline);
-                }
+                awaitValue(() -> cache.get(key), "after");
             }
             assertThat(held).isNotEmpty();
         }
@@ -151,17 +149,11 @@ class NearCachesTest {
 
     /// Writes until the write is acknowledged: another node may have to take over first.
     private static void write(RespClient writer, String key, String value) throws IOException {
-        long deadline = System.nanoTime() + TAKEOVER_NANOS;
-        while (!"OK".equals(writer.ask("SET", key, value))) {
-            assertThat(System.nanoTime()).as("%s is not written", key).isLessThan(deadline);
-        }
+        await().alias(key + " is written").until(() -> "OK".equals(writer.ask("SET", key, value)));
     }
 
     /// Reads until the value is the acknowledged one, which must not take longer than to notice a lost connection.
     private static void awaitValue(Supplier<String> read, String value) {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
-        while (!value.equals(read.get())) {
-            assertThat(System.nanoTime()).as("an old value stays").isLessThan(deadline);
-        }
+        await().atMost(PATIENCE).until(read::get, value::equals);
     }
 }

@@ -1,10 +1,10 @@
 package io.quorate.cli.clients;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
 class ResendingTest {
     private static final String FAILED = "failed: ";
-    private static final long WITHIN_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     @RegisterExtension
     private static final SharedCluster CLUSTER = new SharedCluster();
@@ -53,12 +52,7 @@ class ResendingTest {
 
     /// Repeats a request until there is a reply: some libraries refuse requests while they connect.
     private static String answer(LiveClient client, String call, String key) {
-        long deadline = System.nanoTime() + WITHIN_NANOS;
-        while (true) {
-            String said = asked(client, call, key);
-            if (!said.startsWith(FAILED)) return said;
-            if (System.nanoTime() > deadline) throw new AssertionError("not served: " + said);
-        }
+        return await().until(() -> asked(client, call, key), said -> !said.startsWith(FAILED));
     }
 
     private static String asked(LiveClient client, String call, String key) {

@@ -1,5 +1,6 @@
 package io.quorate.cli.clients;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -18,8 +19,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,39 +140,22 @@ class SecureClientsTest {
 
     /// The first map in which each slot has a leader, and this node leads none.
     private static SlotMap awaitLeadersOtherThan(int directPort, RespClient witness) throws IOException {
-        long began = System.nanoTime();
-        while (true) {
-            SlotMap map = SlotMap.of(witness);
-            if (map.isWholeWithout(directPort)) return map;
-            pause(began, "slots without a leader");
-        }
+        return await().until(() -> SlotMap.of(witness), map -> map.isWholeWithout(directPort));
     }
 
     /// Pauses between two attempts, and fails if they have taken far too long.
-    private static void pause(long beganNanos, String obstacle) {
-        assertThat(System.nanoTime() - beganNanos).as("%s", obstacle).isLessThan(TimeUnit.MINUTES.toNanos(3));
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
-    }
-
     /// Other failures may come first: a library may still have a connection to the process that was killed.
     private static void assertRefusesOtherKeys(Library library, LiveClient client) {
-        long began = System.nanoTime();
-        while (true) {
+        await().alias(library.name()).until(() -> {
             Throwable failure = catchThrowable(() -> client.ask("SET", "other", "v"));
             assertThat(failure).as(library.name()).isNotNull();
-            if (failure.toString().contains("No permissions to access a key")) return;
-            pause(began, library.name() + ": " + failure);
-        }
+            return failure.toString();
+        }, failure -> failure.contains("No permissions to access a key"));
     }
 
     /// The first output that does not ask to try again: leaders move back to a node that has returned.
     private String redisCli(int port, String... words) throws IOException {
-        long began = System.nanoTime();
-        while (true) {
-            String said = redisCliOnce(port, words);
-            if (!said.matches("(TRYAGAIN|CLUSTERDOWN|NOQUORUM|LOADING|UNCERTAIN) .*")) return said;
-            pause(began, said);
-        }
+        return await().until(() -> redisCliOnce(port, words), said -> !said.matches("(TRYAGAIN|CLUSTERDOWN|NOQUORUM|LOADING|UNCERTAIN) .*"));
     }
 
     private String redisCliOnce(int port, String... words) throws IOException {

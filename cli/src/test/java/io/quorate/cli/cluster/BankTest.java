@@ -1,5 +1,6 @@
 package io.quorate.cli.cluster;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Privileged;
@@ -102,25 +103,18 @@ class BankTest {
 
     /// Repeats a request until it is answered with `OK`.
     private static void insist(ClusterProcesses cluster, int node, String... request) throws IOException {
-        long began = System.nanoTime();
         try (var client = new RespClient(cluster.address(node), (int) TimeUnit.NANOSECONDS.toMillis(PATIENCE_NANOS))) {
-            for (Object reply = client.ask(request); !"OK".equals(reply); reply = client.ask(request)) {
-                LockSupport.parkNanos(POLL_NANOS);
-                if (System.nanoTime() - began > PATIENCE_NANOS)
-                    throw new AssertionError(reply + "\n" + cluster.output());
-            }
+            await().untilAsserted(() -> assertThat(client.ask(request)).as(cluster::output).isEqualTo("OK"));
         }
     }
 
     private void awaitWork(ClusterProcesses cluster) {
         long transfers = transferCount.get() + TRANSFERS;
         long audits = auditCount.get() + AUDITS;
-        for (long began = System.nanoTime();
-                transferCount.get() < transfers || auditCount.get() < audits;
-                LockSupport.parkNanos(POLL_NANOS)) {
-            if (System.nanoTime() - began > PATIENCE_NANOS)
-                throw new AssertionError("no progress\n" + cluster.output());
-        }
+        await().untilAsserted(() -> {
+            assertThat(transferCount).as(cluster::output).hasValueGreaterThanOrEqualTo(transfers);
+            assertThat(auditCount).as(cluster::output).hasValueGreaterThanOrEqualTo(audits);
+        });
     }
 
     // ---- Clients ----

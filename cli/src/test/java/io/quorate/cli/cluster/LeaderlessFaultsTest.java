@@ -1,5 +1,6 @@
 package io.quorate.cli.cluster;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Privileged;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -26,7 +26,6 @@ class LeaderlessFaultsTest {
     private static final int NODES = 3;
     private static final int KEYS = 100;
     private static final int ANSWER_MILLIS = 20_000;
-    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     @TempDir
     private Path folder;
@@ -38,24 +37,16 @@ class LeaderlessFaultsTest {
     }
 
     /// Asks until the reply is the expected one.
-    private static void await(ClusterProcesses cluster, int node, Object expected, String... request)
+    private static void awaitReply(ClusterProcesses cluster, int node, Object expected, String... request)
             throws IOException {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
-        Object reply = ask(cluster, node, request);
-        while (!reply.equals(expected) && System.nanoTime() < deadline) reply = ask(cluster, node, request);
-        assertThat(reply)
-                .as("%s through node %d%n%s", List.of(request), node, cluster.output())
-                .isEqualTo(expected);
+        await().untilAsserted(() -> assertThat(ask(cluster, node, request))
+                .as(() -> List.of(request) + " through node " + node + "\n" + cluster.output())
+                .isEqualTo(expected));
     }
 
     /// Asks until a node has the values of both sides: each table becomes equal in its own time.
     private static void awaitSiblings(ClusterProcesses cluster, int node, String key) throws IOException {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
-        String siblings = "";
-        while (!(siblings.contains("of0") && siblings.contains("of1")) && System.nanoTime() < deadline) {
-            siblings = ask(cluster, node, "SIBLINGS", key).toString();
-        }
-        assertThat(siblings).contains("of0", "of1");
+        await().untilAsserted(() -> assertThat(ask(cluster, node, "SIBLINGS", key)).asString().contains("of0", "of1"));
     }
 
     @Test
@@ -63,8 +54,8 @@ class LeaderlessFaultsTest {
     void bothSidesOfACutTakeWritesAndBecomeEqual() throws Exception {
         try (var hosts = Privileged.open(() -> Hosts.open(NODES));
                 var cluster = ClusterProcesses.start(sites(hosts), folder, ClusterProcesses.BRIEF)) {
-            await(cluster, 0, "OK", "TABLE", "CREATE", "likes", "replication=quorum", "r=1", "w=1", "conflict=crdt");
-            await(cluster, 0, "OK", "TABLE", "CREATE", "carts", "AS", "available");
+            awaitReply(cluster, 0, "OK", "TABLE", "CREATE", "likes", "replication=quorum", "r=1", "w=1", "conflict=crdt");
+            awaitReply(cluster, 0, "OK", "TABLE", "CREATE", "carts", "AS", "available");
             for (int other = 1; other < NODES; other++) {
                 hosts.lose(0, other, 1);
                 hosts.lose(other, 0, 1);
@@ -89,11 +80,11 @@ class LeaderlessFaultsTest {
             }
             for (int node = 0; node < NODES; node++) {
                 for (int key = 0; key < KEYS; key++) {
-                    await(cluster, node, "2", "AT", "one", "GET", "likes:" + key);
+                    awaitReply(cluster, node, "2", "AT", "one", "GET", "likes:" + key);
                     awaitSiblings(cluster, node, "carts:" + key);
                 }
                 // The other side had not seen the members that one side has removed.
-                await(cluster, node, "" + (2 * KEYS + KEYS / 2), "AT", "one", "SCARD", "likes:set");
+                awaitReply(cluster, node, "" + (2 * KEYS + KEYS / 2), "AT", "one", "SCARD", "likes:set");
             }
             checkStores(cluster, endedNanos, "likes", "carts");
         }
@@ -103,8 +94,8 @@ class LeaderlessFaultsTest {
     @Tag("faults")
     void acknowledgedWritesSurviveKilledNodes() throws Exception {
         try (var cluster = ClusterProcesses.start(NODES, folder)) {
-            await(cluster, 0, "OK", "TABLE", "CREATE", "device", "replication=quorum", "conflict=lww");
-            await(cluster, 0, "OK", "TABLE", "CREATE", "likes", "replication=quorum", "r=1", "w=1", "conflict=crdt");
+            awaitReply(cluster, 0, "OK", "TABLE", "CREATE", "device", "replication=quorum", "conflict=lww");
+            awaitReply(cluster, 0, "OK", "TABLE", "CREATE", "likes", "replication=quorum", "r=1", "w=1", "conflict=crdt");
             Map<String, String> written = new TreeMap<>();
             for (int round = 0; round < 2 * NODES; round++) {
                 int killed = round % NODES;
@@ -118,7 +109,7 @@ class LeaderlessFaultsTest {
             }
             long endedNanos = System.nanoTime();
             for (int node = 0; node < NODES; node++) {
-                for (var key : written.entrySet()) await(cluster, node, key.getValue(), "GET", key.getKey());
+                for (var key : written.entrySet()) awaitReply(cluster, node, key.getValue(), "GET", key.getKey());
             }
             checkStores(cluster, endedNanos, "device", "likes");
         }
@@ -146,13 +137,13 @@ class LeaderlessFaultsTest {
     private static void awaitComparisons(ClusterProcesses cluster, int node, String table, long sinceNanos)
             throws IOException {
         var age = Pattern.compile("quorate_table_equal_age_seconds\\{table=\"" + table + "\"} (\\S+)");
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
-        while (System.nanoTime() < deadline) {
+        await().untilAsserted(() -> {
             long asked = System.nanoTime();
             Matcher found = age.matcher(cluster.admin(node).get("/metrics").body());
-            if (found.find() && Double.parseDouble(found.group(1)) * 1e9 < asked - sinceNanos) return;
-        }
-        throw new AssertionError("node " + node + " has not compared " + table + ": " + cluster.output());
+            assertThat(found.find() && Double.parseDouble(found.group(1)) * 1e9 < asked - sinceNanos)
+                    .as(() -> "node " + node + " has compared " + table + ": " + cluster.output())
+                    .isTrue();
+        });
     }
 
     /// Writes a key until that is acknowledged. The last attempt wins over those whose outcome is uncertain, because it

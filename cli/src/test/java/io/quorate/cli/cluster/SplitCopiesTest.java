@@ -1,5 +1,6 @@
 package io.quorate.cli.cluster;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Privileged;
@@ -30,7 +31,6 @@ class SplitCopiesTest {
     /// A cluster that takes longer for a step hangs.
     private static final int PATIENCE_MILLIS = 120_000;
 
-    private static final long POLL_MILLIS = 20;
 
     @TempDir
     private Path folder;
@@ -121,28 +121,19 @@ class SplitCopiesTest {
 
     /// Repeats a request while a failover refuses it.
     private static Object insist(ClusterProcesses cluster, int node, String... request) throws Exception {
-        long began = System.nanoTime();
         try (var client = new RespClient(cluster.address(node), PATIENCE_MILLIS)) {
-            while (true) {
-                Object reply = client.ask(request);
-                if (!(reply instanceof RespClient.Refused(String why))) return Objects.requireNonNullElse(reply, "nil");
+            return await().until(() -> Objects.requireNonNullElse(client.ask(request), "nil"), reply -> {
+                if (!(reply instanceof RespClient.Refused(String why))) return true;
                 assertThat(why).matches("(TRYAGAIN|CLUSTERDOWN|NOQUORUM|UNCERTAIN) .*");
-                pause(cluster, began, why);
-            }
+                return false;
+            });
         }
     }
 
     private static void startUntilReady(ClusterProcesses cluster, int node) throws Exception {
         cluster.launch(node);
         cluster.awaitReady(node);
-        long began = System.nanoTime();
-        while (!cluster.admin(node).get("/readyz").isOk()) pause(cluster, began, "a node is not ready");
-    }
-
-    private static void pause(ClusterProcesses cluster, long beganNanos, String why) throws InterruptedException {
-        if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos) > PATIENCE_MILLIS)
-            throw new AssertionError(why + "; " + cluster.output());
-        Thread.sleep(POLL_MILLIS);
+        await().untilAsserted(() -> assertThat(cluster.admin(node).get("/readyz").isOk()).as(cluster::output).isTrue());
     }
 
     private ClusterProcesses start(Hosts hosts, int count) throws IOException {

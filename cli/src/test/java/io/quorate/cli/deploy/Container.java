@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// Stands in for a container of the image. It runs a command line unchanged, but for two things: Quorate's absolute
@@ -123,7 +124,7 @@ final class Container implements AutoCloseable {
                 if (process != null && process.isAlive()) check.run();
             });
             assertThat(process).matches(Process::isAlive, "runs");
-        } catch (AssertionError | IOException failure) {
+        } catch (AssertionError | ConditionTimeoutException failure) {
             throw new AssertionError(failure + "; the container said:\n" + log(), failure);
         }
     }

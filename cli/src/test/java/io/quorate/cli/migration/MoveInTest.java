@@ -8,6 +8,7 @@ import io.lettuce.core.RedisURI;
 import io.quorate.cli.clients.Packages;
 import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.cli.node.Launched;
+import io.quorate.core.Waiting;
 import io.quorate.core.command.RedisServer;
 import io.quorate.server.client.RespClient;
 import io.quorate.server.config.FreePorts;
@@ -21,8 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -45,8 +44,6 @@ class MoveInTest {
     /// Lines of the application between two faults.
     private static final int LINES = 40;
 
-    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(2);
-    private static final long POLL_NANOS = 50_000_000;
 
     @TempDir
     private Path folder;
@@ -242,14 +239,7 @@ class MoveInTest {
     }
 
     /// The libraries throw while they have no master.
-    static void await(Callable<Boolean> isSo) throws Exception {
-        for (long until = System.nanoTime() + PATIENCE_NANOS; ; LockSupport.parkNanos(POLL_NANOS)) {
-            try {
-                if (isSo.call()) return;
-            } catch (JedisException | RedisException failure) {
-                if (until - System.nanoTime() < 0) throw failure;
-            }
-            assertThat(until - System.nanoTime()).as("the time left").isPositive();
-        }
+    static void await(Callable<Boolean> isSo) {
+        Waiting.await().ignoreExceptionsMatching(failure -> failure instanceof JedisException || failure instanceof RedisException).until(isSo);
     }
 }

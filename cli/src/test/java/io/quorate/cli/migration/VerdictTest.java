@@ -141,12 +141,8 @@ class VerdictTest {
         for (int i = 0; i < 8; i++) source.write("HSET hash " + i + " " + "v".repeat(400_000));
     }
 
-    private void await(String request, String reply) throws IOException {
-        try {
-            MoveInTest.await(() -> here(request).equals(reply));
-        } catch (Exception failure) {
-            throw new IOException(failure);
-        }
+    private void await(String request, String reply) {
+        MoveInTest.await(() -> here(request).equals(reply));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorate.cli.node;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.status.AdminPort;
@@ -164,12 +165,6 @@ class DevTest {
 
     /// The first reply that does not ask to try again: another node may have to take over first.
     private static Object answer(RespClient client, String... request) throws IOException {
-        long began = System.nanoTime();
-        while (true) {
-            Object answer = client.ask(request);
-            if (!(answer instanceof RespClient.Refused) || System.nanoTime() - began > NANOS_MAX) {
-                return Objects.requireNonNullElse(answer, "nothing");
-            }
-        }
+        return await().until(() -> Objects.requireNonNullElse(client.ask(request), "nothing"), answer -> !(answer instanceof RespClient.Refused));
     }
 }

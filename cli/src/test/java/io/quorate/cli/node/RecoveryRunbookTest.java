@@ -1,5 +1,6 @@
 package io.quorate.cli.node;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.server.QuorateCluster;
@@ -13,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,6 @@ class RecoveryRunbookTest {
     private static final Path PAGE = Path.of("../docs/operate/recovery.md");
     private static final int KEYS = 100;
     private static final int REPLY_MILLIS = 120_000;
-    private static final long LOOK_NANOS = 100_000_000;
     private static final String LIBRARY = "#!lua name=lib\nredis.register_function('seven', function() return 7 end)";
 
     private record Ports(int plain, int direct, int peer) {}
@@ -46,13 +45,13 @@ class RecoveryRunbookTest {
 
     /// The reply to a request, which is repeated while nothing is done.
     private static Object ask(int port, String... request) throws IOException {
-        while (true) {
-            try (var client = new RespClient(port, REPLY_MILLIS)) {
-                client.send(List.<String[]>of(request));
-                Object reply = Objects.requireNonNullElse(client.receive(), "nil");
-                if (!(reply instanceof RespClient.Refused(String why) && why.startsWith("TRYAGAIN"))) return reply;
-            }
-            LockSupport.parkNanos(LOOK_NANOS);
+        return await().until(() -> askOnce(port, request), reply -> !(reply instanceof RespClient.Refused(String why) && why.startsWith("TRYAGAIN")));
+    }
+
+    private static Object askOnce(int port, String... request) throws IOException {
+        try (var client = new RespClient(port, REPLY_MILLIS)) {
+            client.send(List.<String[]>of(request));
+            return Objects.requireNonNullElse(client.receive(), "nil");
         }
     }
 

@@ -3,6 +3,7 @@ package io.quorate.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.status.ClusterReport;
+import io.quorate.core.Waiting;
 import io.quorate.server.client.RespClient;
 import io.quorate.server.config.FreePorts;
 import java.io.IOException;
@@ -10,18 +11,18 @@ import java.io.RandomAccessFile;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.ThrowingRunnable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,7 +40,6 @@ class RepairTest {
     private static final int FLOODERS = 400;
     private static final int PIPELINE = 250;
     private static final int REPLY_MILLIS = 60_000;
-    private static final long LOOK_NANOS = 200_000_000;
 
     private final int port = FreePorts.next();
     private final int peerPort = FreePorts.next();
@@ -150,27 +150,12 @@ class RepairTest {
         }
     }
 
-    private interface Check {
-        void run() throws IOException;
-    }
-
-    /// Repeats a check until it passes. A cluster that takes longer than the deadline hangs.
-    private void eventually(Check check) {
-        long deadline = System.nanoTime() + Duration.ofMinutes(3).toNanos();
-        while (true) {
-            try {
-                check.run();
-                return;
-            } catch (IOException | AssertionError notYet) {
-                if (System.nanoTime() - deadline > 0)
-                    throw new AssertionError(
-                            nodes.values().stream()
-                                    .map(Launched::output)
-                                    .toList()
-                                    .toString(),
-                            notYet);
-                LockSupport.parkNanos(LOOK_NANOS);
-            }
+    /// Repeats a check until it passes.
+    private void eventually(ThrowingRunnable check) {
+        try {
+            Waiting.await().ignoreExceptionsInstanceOf(IOException.class).untilAsserted(check);
+        } catch (ConditionTimeoutException late) {
+            throw new AssertionError(nodes.values().stream().map(Launched::output).toList().toString(), late);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.quorate.cli.tutorial;
 
+import static io.quorate.core.Waiting.await;
+
 import io.quorate.cli.Main;
 import io.quorate.cli.node.ClassArchive;
 import java.io.IOException;
@@ -10,7 +12,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,6 @@ final class Terminal implements AutoCloseable {
     /// Long enough for a machine that builds and tests at the same time; a command that takes longer hangs.
     private static final Duration WITHIN = Duration.ofMinutes(3);
 
-    private static final long POLL_MILLIS = 50;
 
     private final Path folder;
     private final Path screen;
@@ -82,15 +82,9 @@ final class Terminal implements AutoCloseable {
         Process process =
                 shell("exec " + command).redirectOutput(screen.toFile()).start();
         foreground = process;
-        long deadline = System.nanoTime() + WITHIN.toNanos();
-        while (true) {
-            List<String> printed = Files.readAllLines(screen, StandardCharsets.UTF_8);
-            if (printed.stream().anyMatch(last)) return new ArrayList<>(printed);
-            if (!process.isAlive() || System.nanoTime() > deadline) {
-                throw new IOException(command + " is not ready; it said: " + printed);
-            }
-            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-        }
+        List<String> printed = await().until(() -> Files.readAllLines(screen, StandardCharsets.UTF_8), lines -> lines.stream().anyMatch(last) || !process.isAlive());
+        if (printed.stream().noneMatch(last)) throw new IOException(command + " is not ready; it said: " + printed);
+        return new ArrayList<>(printed);
     }
 
     @Override

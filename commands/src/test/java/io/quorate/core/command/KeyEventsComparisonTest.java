@@ -1,5 +1,6 @@
 package io.quorate.core.command;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -121,7 +122,7 @@ class KeyEventsComparisonTest {
                 ours.run(Transcript.arguments(line));
                 ours.advance(2);
                 Reply count = ours.run(Transcript.arguments("HLEN h"));
-                while (!redis.run("HLEN", "h").equals(count)) Thread.onSpinWait();
+                await().until(() -> redis.run("HLEN", "h").equals(count));
                 redis.run("PUBLISH", MARK, "");
                 there.addAll(eventsUntilMark(subscriber));
             }

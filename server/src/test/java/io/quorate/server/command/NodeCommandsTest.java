@@ -1,5 +1,6 @@
 package io.quorate.server.command;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -187,7 +188,7 @@ class NodeCommandsTest {
                 var waiting = connect()) {
             long id = waiting.clientId();
             var answer = CompletableFuture.supplyAsync(() -> waiting.waitReplicas(1, 0));
-            while (operator.clientUnblock(id) == 0) Thread.onSpinWait();
+            await().until(() -> operator.clientUnblock(id) != 0);
             assertThat(answer.join()).isZero();
         }
     }

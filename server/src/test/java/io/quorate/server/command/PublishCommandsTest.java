@@ -1,5 +1,6 @@
 package io.quorate.server.command;
 
+import static io.quorate.core.Waiting.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -166,7 +167,7 @@ class PublishCommandsTest extends BesideRedis {
     private static Socket deafSubscriber(int messages) throws IOException {
         var deaf = new Socket(InetAddress.getLoopbackAddress(), node.port());
         deaf.getOutputStream().write("SUBSCRIBE deaf\r\n".getBytes(ISO_8859_1));
-        while (!ask("PUBSUB NUMSUB deaf").contains(":1")) Thread.onSpinWait();
+        await().until(() -> ask("PUBSUB NUMSUB deaf").contains(":1"));
         String publish = "PUBLISH deaf " + "x".repeat(50_000);
         for (int i = 0; i < messages; i += 10) ask(String.join(" | ", Collections.nCopies(10, publish)));
         return deaf;
@@ -176,7 +177,7 @@ class PublishCommandsTest extends BesideRedis {
     void subscribersAreATypeOfClients() throws IOException {
         try (var subscriber = new Socket(InetAddress.getLoopbackAddress(), node.port())) {
             subscriber.getOutputStream().write("SUBSCRIBE typed\r\n".getBytes(ISO_8859_1));
-            while (!ask("PUBSUB NUMSUB typed").contains(":1")) Thread.onSpinWait();
+            await().until(() -> ask("PUBSUB NUMSUB typed").contains(":1"));
             assertThat(ask("CLIENT LIST TYPE pubsub")).contains(" flags=P ", " sub=1 psub=0 ssub=0 ");
             assertThat(ask("CLIENT LIST TYPE normal")).doesNotContain("flags=P");
             assertThat(ask("CLIENT KILL TYPE pubsub")).startsWith(":1");
@@ -197,7 +198,7 @@ class PublishCommandsTest extends BesideRedis {
     void aSubscriberThatStaysBehindIsDisconnected() throws IOException {
         ask("CONFIG SET limits.subscriber-lag-bytes 64kb limits.output-stall 1");
         try (Socket _ = deafSubscriber(400)) {
-            while (!ask("PUBSUB NUMSUB deaf").contains(":0")) Thread.onSpinWait();
+            await().until(() -> ask("PUBSUB NUMSUB deaf").contains(":0"));
         } finally {
             ask("CONFIG SET limits.subscriber-lag-bytes 8mb limits.output-stall 60");
         }

@@ -1,5 +1,6 @@
 package io.quorate.server.console;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -49,8 +50,7 @@ class ConsoleApiTest {
 
     /// The first answer for which the node was not too slow.
     private Config api(String path, String login) throws IOException {
-        String response = get("/api/v1/" + path, login);
-        while (response.contains("have not answered yet")) response = get("/api/v1/" + path, login);
+        String response = await().until(() -> get("/api/v1/" + path, login), each -> !each.contains("have not answered yet"));
         assertThat(response).startsWith("HTTP/1.1 200 ");
         return ConfigFactory.parseString(
                 response.substring(response.indexOf("\r\n\r\n")),
@@ -97,8 +97,8 @@ class ConsoleApiTest {
             for (int i = 0; i < 50; i++)
                 for (String table : List.of("quota:", "cache:", "plain:"))
                     client.ask("SET", table + i, "v".repeat(1_000));
-            while (api("overview", "").getString("status").equals("healthy")) {}
-            while (api("tables/plain", "").getLong("use.bytes") < 45_000) {}
+            await().until(() -> !api("overview", "").getString("status").equals("healthy"));
+            await().until(() -> api("tables/plain", "").getLong("use.bytes") >= 45_000);
             assertThat(api("tables/cache", "").getLong("use.evicted-keys")).isPositive();
             Config report =
                     api("overview", "").getConfigList("nodes").getFirst().getConfig("report");
@@ -111,7 +111,7 @@ class ConsoleApiTest {
                             "quorate_gc_pause_seconds_total")
                     .containsPattern("quorate_request_duration_seconds_count [1-9]");
             client.call("FLUSHALL");
-            while (!api("overview", "").getString("status").equals("healthy")) {}
+            await().until(() -> api("overview", "").getString("status").equals("healthy"));
             assertThat(api("overview", "").getConfigList("events"))
                     .extracting(event -> event.getString("what"))
                     .contains("table quota is full, and refuses new data");

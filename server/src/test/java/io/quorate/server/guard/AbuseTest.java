@@ -1,5 +1,6 @@
 package io.quorate.server.guard;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.server.RunningNode;
@@ -47,8 +48,8 @@ class AbuseTest {
         assertThat(operator.ask(request)).isEqualTo("+OK");
     }
 
-    private void await(String figure, long value) throws IOException {
-        while (operator.figure(figure) != value) Thread.onSpinWait();
+    private void awaitFigure(String figure, long value) throws IOException {
+        await().until(() -> operator.figure(figure) == value);
     }
 
     private static Duration since(long nanos) {
@@ -65,7 +66,7 @@ class AbuseTest {
         assertThat(connect(2).ask("AUTH right")).isEqualTo("+OK");
         assertThat(operator.figure("limited_address_connections")).isOne();
         first.close();
-        await("connected_clients", 2);
+        awaitFigure("connected_clients", 2);
         app();
     }
 
@@ -110,7 +111,7 @@ class AbuseTest {
         Wire client = app();
         ok("CONFIG SET limits.users 'app bytes=1'");
         client.send("ECHO " + "x".repeat(1_000) + "\r\nSET late 1\r\n");
-        await("limited_rate", 1);
+        awaitFigure("limited_rate", 1);
 
         assertThat(operator.ask("EXISTS late")).isEqualTo(":0");
         ok("CONFIG SET limits.users ''");
@@ -190,9 +191,9 @@ class AbuseTest {
     void theOldestStrangerMakesRoomButAUserDoesNot() throws IOException {
         ok("CONFIG SET maxclients 3");
         Wire oldest = connect(1);
-        await("clients_without_login", 1);
+        awaitFigure("clients_without_login", 1);
         Wire younger = connect(1);
-        await("clients_without_login", 2);
+        awaitFigure("clients_without_login", 2);
 
         app();
         assertThat(oldest.rest()).isEmpty();
@@ -239,10 +240,8 @@ class AbuseTest {
             if (i % 50 == 0) assertThat(operator.ask("PING")).isEqualTo("+PONG");
         }
         // The silent 200 stay, and 2 MiB have room for fewer than 70 of the 400 with half a request.
-        while (operator.figure("total_connections_received") < 1_001
-                || operator.figure("clients_without_login") > 270) {
-            Thread.onSpinWait();
-        }
+        await().until(() -> operator.figure("total_connections_received") >= 1_001
+                && operator.figure("clients_without_login") <= 270);
 
         assertThat(operator.figure("clients_without_login")).isGreaterThanOrEqualTo(200);
         assertThat(app().ask("PING")).isEqualTo("+PONG");

@@ -1,5 +1,6 @@
 package io.quorate.server.guard;
 
+import static io.quorate.core.Waiting.await;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -83,7 +84,7 @@ class AuditTest {
             keep(lines);
         });
         for (int i = 0; i < 3; i++) writer.add(line("lost"), false);
-        while (writer.droppedCount() < 3) Thread.onSpinWait();
+        await().until(() -> writer.droppedCount() >= 3);
         assertThat(writer.alarms()).singleElement().asString().contains("No space left");
 
         isFull.set(false);

@@ -1,5 +1,6 @@
 package io.quorate.server.net;
 
+import static io.quorate.core.Waiting.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -138,7 +139,7 @@ class HostileClientsTest {
             socket.getOutputStream().write(request, 0, 2 * MIB);
         }
         // From here on one of them is favoured: a new client is not read.
-        while (figure("quorate", "clients_awaiting_memory") == 0) {}
+        await().until(() -> figure("quorate", "clients_awaiting_memory") != 0);
         try (Socket socket = connect()) {
             socket.getOutputStream().write(request);
             assertThat(line(socket.getInputStream())).isEqualTo("+OK");
@@ -155,7 +156,7 @@ class HostileClientsTest {
                 Socket other = connect()) {
             slow.getOutputStream().write(request, 0, MIB + MIB / 2);
             // Only with this much memory in use is it certain that the other client waits.
-            while (figure("memory", "mem_clients_normal") < MIB + MIB / 2) {}
+            await().until(() -> figure("memory", "mem_clients_normal") >= MIB + MIB / 2);
             var sending = Thread.startVirtualThread(() -> send(other, request));
             assertThat(line(slow.getInputStream()))
                     .startsWith("-ERR request of ")
@@ -174,7 +175,7 @@ class HostileClientsTest {
             large.getOutputStream().write(request, 0, 2 * MIB);
             // More than the limit by itself, so that one of the two waits, whichever is read first.
             other.getOutputStream().write(request, 0, MIB + MIB / 4);
-            while (figure("quorate", "clients_awaiting_memory") == 0) {}
+            await().until(() -> figure("quorate", "clients_awaiting_memory") != 0);
             assertThat(node.talk("SET k v\r\nGET k\r\nQUIT\r\n")).isEqualTo("+OK\r\n$1\r\nv\r\n+OK\r\n");
         }
     }

@@ -1,5 +1,6 @@
 package io.quorate.server.net;
 
+import static io.quorate.core.Waiting.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -254,7 +255,7 @@ class PipelinesTest {
                 .endsWith("+OK\r\n");
         try (var writer = new Socket(InetAddress.getLoopbackAddress(), node.port())) {
             writer.getOutputStream().write(bytes("SET k v\r\nQUIT\r\n"));
-            while (!node.talk("INFO clients\r\nQUIT\r\n").contains("blocked_clients:1\r\n")) {}
+            await().until(() -> node.talk("INFO clients\r\nQUIT\r\n").contains("blocked_clients:1\r\n"));
             assertThat(node.talk("GET k\r\nCLIENT UNPAUSE\r\nQUIT\r\n")).isEqualTo("$-1\r\n+OK\r\n+OK\r\n");
             assertThat(new String(writer.getInputStream().readAllBytes(), ISO_8859_1))
                     .isEqualTo("+OK\r\n+OK\r\n");
@@ -271,7 +272,7 @@ class PipelinesTest {
                 var other = new Socket(InetAddress.getLoopbackAddress(), node.port())) {
             one.getOutputStream().write(bytes(request + "\r\nQUIT\r\n"));
             other.getOutputStream().write(bytes("MULTI\r\n" + request + "\r\nEXEC\r\nQUIT\r\n"));
-            while (!node.talk("INFO clients\r\nQUIT\r\n").contains("blocked_clients:2\r\n")) {}
+            await().until(() -> node.talk("INFO clients\r\nQUIT\r\n").contains("blocked_clients:2\r\n"));
             assertThat(node.talk("CLIENT UNPAUSE\r\nQUIT\r\n")).isEqualTo("+OK\r\n+OK\r\n");
             assertThat(new String(one.getInputStream().readAllBytes(), ISO_8859_1))
                     .isEqualTo(reply + "\r\n+OK\r\n");

@@ -1,5 +1,6 @@
 package io.quorate.server.peer;
 
+import static io.quorate.core.Waiting.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -112,10 +113,6 @@ class PeerBridgeTest {
     }
 
     /// Waits until a count is reached. The test's own timeout ends a wait in vain.
-    private static void await(AtomicInteger count, int wanted) {
-        while (count.get() < wanted) Thread.onSpinWait();
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void heartbeatsLeaveDuringALongTurnOfTheShard(boolean isShared) throws IOException {
@@ -126,14 +123,13 @@ class PeerBridgeTest {
             while (other.received.get() == 0) {
                 busy.onShard(() -> busy.bridge.send(other.id, "frame".getBytes(UTF_8), false));
             }
-            await(other.heard, 1);
-            while (busy.bridge.links().stream()
-                    .noneMatch(link -> link.sendsSince().isPresent())) Thread.onSpinWait();
+            await().until(() -> other.heard.get() >= 1);
+            await().until(() -> busy.bridge.links().stream().anyMatch(link -> link.sendsSince().isPresent()));
             busy.onShard(() -> {
                 var opinions = List.of(new Opinion(other.id, new Incarnation(1, 0), Sight.HEARD));
                 int before = other.received.get();
                 busy.bridge.beat(new Pulse(new Row(busy.id, new Incarnation(1, 0), 1, opinions), System.nanoTime()));
-                await(other.received, before + 5);
+                await().until(() -> other.received.get() >= before + 5);
             });
             assertThat(other.lost).hasValue(0);
         }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.quorate.core.Waiting;
 import io.quorate.core.control.Addresses;
 import io.quorate.core.control.Addresses.Endpoint;
 import io.quorate.core.control.Description;
@@ -302,12 +303,13 @@ final class PeerNode implements AutoCloseable, PeerListener {
                 .orElse("");
     }
 
-    /// Waits until a condition is met. The test's own timeout ends a wait in vain.
+    /// Waits until a condition is met. A bug of the node ends the wait.
     void await(BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
+        Waiting.await().until(() -> {
+            if (condition.getAsBoolean()) return true;
             if (bug != null) throw new AssertionError(bug);
-            Thread.onSpinWait();
-        }
+            return false;
+        });
     }
 
     void awaitProblem(String part) {

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLContext;
 
 /// An authority of a test, with its files in a folder.
@@ -68,11 +67,5 @@ final class Issuer {
 
     static RespClient connect(int port, SSLContext tls) throws IOException {
         return new RespClient(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 60_000, tls);
-    }
-
-    /// Waits between two looks at a condition.
-    static void pause() throws InterruptedException {
-        LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
-        if (Thread.interrupted()) throw new InterruptedException();
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.server.tls;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.server.QuorateCluster;
@@ -9,9 +10,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
@@ -90,7 +91,7 @@ class TlsClusterTest {
     }
 
     private static void awaitPorts(RespClient client, String subcommand, Set<Integer> expected) throws Exception {
-        while (!ports(String.valueOf(client.call("CLUSTER", subcommand))).equals(expected)) Issuer.pause();
+        await().until(() -> ports(String.valueOf(client.call("CLUSTER", subcommand))).equals(expected));
     }
 
     /// Reads keys until a reply has some words.
@@ -98,10 +99,8 @@ class TlsClusterTest {
     /// @return the replies so far
     private static String awaitReply(RespClient client, String words) throws Exception {
         var replies = new StringBuilder();
-        for (int key = 0; replies.indexOf(words) < 0; key++) {
-            replies.append(Objects.toString(client.ask("GET", "k" + key))).append('\n');
-            Issuer.pause();
-        }
+        var key = new AtomicInteger();
+        await().until(() -> replies.append(client.ask("GET", "k" + key.getAndIncrement())).append('\n').toString(), all -> all.contains(words));
         return replies.toString();
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.server.tls;
 
+import static io.quorate.core.Waiting.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -290,7 +291,7 @@ class TlsPortTest {
             client.call("SET", "large", large);
             // More than the sockets hold. The last requests wait unread, so the node takes the client for stuck.
             client.send(Collections.nCopies(count, new String[] {"GET", "large"}));
-            while (!Files.exists(folder.resolve("data/overflow"))) Issuer.pause();
+            await().until(() -> Files.exists(folder.resolve("data/overflow")));
             for (int i = 0; i < count; i++)
                 assertThat(large.equals(client.receive())).isTrue();
         }

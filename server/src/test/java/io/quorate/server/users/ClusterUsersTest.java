@@ -1,5 +1,6 @@
 package io.quorate.server.users;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -227,7 +228,7 @@ class ClusterUsersTest {
             assertThat(Line.ask(cluster.port(1), "PING")).containsExactly("+PONG");
 
             cluster.begin(2);
-            while (!Line.ask(cluster.port(2), "PING").contains(NOAUTH) && !Thread.interrupted()) {}
+            await().until(() -> Line.ask(cluster.port(2), "PING").contains(NOAUTH));
             assertThat(Line.ask(cluster.port(2), "PING", "AUTH p")).containsExactly(NOAUTH, "+OK");
         }
     }
@@ -290,7 +291,7 @@ class ClusterUsersTest {
             try (var early = new Line(cluster.port(0))) {
                 assertThat(early.ask("PING\r\n*1")).startsWith(USERS_UNKNOWN);
                 cluster.start(1);
-                while (!Line.ask(cluster.port(0), "PING").contains("+PONG") && !Thread.interrupted()) {}
+                await().until(() -> Line.ask(cluster.port(0), "PING").contains("+PONG"));
                 assertThat(early.ask("$8\r\nSHUTDOWN")).startsWith("-LOADING");
                 assertThat(early.ask("PING")).isEqualTo("+PONG");
             }

@@ -1,5 +1,6 @@
 package io.quorate.tools.verify;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -15,10 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 class VerifyTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final long POLL_MILLIS = 20;
     private static final int RATE = 600;
 
     @TempDir
@@ -36,18 +34,10 @@ class VerifyTest {
         void inject(Verification verification) throws Exception;
     }
 
-    private static void await(Callable<Boolean> isSo) throws Exception {
-        long began = System.nanoTime();
-        while (!isSo.call()) {
-            if (System.nanoTime() - began > PATIENCE.toNanos()) throw new AssertionError("no progress for " + PATIENCE);
-            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-        }
-    }
-
     /// Waits until each workload has had so many more successes.
     private static void awaitMore(Verification verification, int count) throws Exception {
         int wanted = verification.progress() + count;
-        await(() -> verification.progress() >= wanted);
+        await().until(() -> verification.progress() >= wanted);
     }
 
     private static Verification.Result verify(Servers servers, Faults faults) throws Exception {
@@ -111,7 +101,7 @@ class VerifyTest {
                         Files.createDirectory(folder.resolve("b")), "--replicaof", "127.0.0.1", "" + primary.port())) {
             ClientPort first = at(primary.port()).getFirst();
             ClientPort second = at(replica.port()).getFirst();
-            await(() -> second.ask("INFO", "replication").contains("master_link_status:up"));
+            await().until(() -> second.ask("INFO", "replication").contains("master_link_status:up"));
             int port = freePort();
             Path settings = Files.writeString(
                     folder.resolve("sentinel.conf"),
@@ -128,7 +118,7 @@ class VerifyTest {
                     .redirectOutput(folder.resolve("log").toFile())
                     .start();
             try {
-                await(() -> Files.readString(folder.resolve("log")).contains("+slave"));
+                await().until(() -> Files.readString(folder.resolve("log")).contains("+slave"));
                 Verification.Result result = verify(new RedisServers(at(port), "checked", null), verification -> {
                     // The link to the replica breaks shortly before the primary fails.
                     second.reply("CONFIG", "SET", "masterauth", "wrong");
@@ -164,7 +154,7 @@ class VerifyTest {
         try (var one = RedisServer.startFromPath(folder, "--repl-diskless-sync-delay", "0");
                 var other = RedisServer.startFromPath(folder, "--replicaof", "127.0.0.1", "" + one.port())) {
             List<ClientPort> both = at(one.port(), other.port());
-            await(() -> both.getLast().ask("INFO", "replication").contains("master_link_status:up"));
+            await().until(() -> both.getLast().ask("INFO", "replication").contains("master_link_status:up"));
             Verification.Result result = verify(new RedisServers(both, "checked", null), verification -> {
                 both.getLast().reply("REPLICAOF", "NO", "ONE");
                 both.getFirst().reply("CLIENT", "KILL", "TYPE", "normal");
