@@ -292,7 +292,10 @@ public final class PeerNetwork implements PeerSender {
             if (oldest == null) oldest = each;
             count++;
         }
-        if (oldest != null && count >= UNPROVEN_MAX) oldest.drop("too many newer connections");
+        if (oldest == null || count < UNPROVEN_MAX) return;
+        // Its socket closes in a later task. Until then, each connection of a burst would find it the oldest again.
+        connections.remove(oldest);
+        oldest.drop("too many newer connections");
     }
 
     /// Number of open sockets.

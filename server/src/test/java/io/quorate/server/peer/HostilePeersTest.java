@@ -253,6 +253,9 @@ class HostilePeersTest {
 
     @Test
     void manyThatDoNotIntroduceThemselvesKeepNobodyOut() throws IOException {
+        // With time, the strangers would be dropped for their silence.
+        one.close();
+        one = node(1).limits(SMALL).timeless().open();
         List<RawPeer> strangers = new ArrayList<>();
         for (int i = 0; i < 2 * PeerNetwork.UNPROVEN_MAX; i++) strangers.add(dial());
         // The older half makes way for the newer half, which then has all the room for strangers.

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.ScheduledFuture;
 import io.quorate.core.Waiting;
 import io.quorate.core.control.Addresses;
 import io.quorate.core.control.Addresses.Endpoint;
@@ -60,6 +63,7 @@ final class PeerNode implements AutoCloseable, PeerListener {
         private PeerTls tls = PeerTls.off();
         private int port;
         private boolean isFaulty;
+        private boolean isTimeless;
         private PeerLimits limits = PeerLimits.DEFAULT;
         private Optional<Endpoint> advertised = Optional.empty();
 
@@ -112,6 +116,12 @@ final class PeerNode implements AutoCloseable, PeerListener {
             return this;
         }
 
+        /// Lets no time pass for the connections, except by [PeerNode#ticks].
+        Setup timeless() {
+            isTimeless = true;
+            return this;
+        }
+
         Setup limits(PeerLimits wanted) {
             limits = wanted;
             return this;
@@ -134,7 +144,7 @@ final class PeerNode implements AutoCloseable, PeerListener {
     @SuppressWarnings("this-escape")
     private PeerNode(Setup setup) throws IOException {
         Transport transport = Transport.best();
-        group = transport.newGroup("n" + setup.node);
+        group = setup.isTimeless ? timelessLoop(transport) : transport.newGroup("n" + setup.node);
         loop = group.next();
         var config = new PeerConfig("127.0.0.1", setup.port, setup.secrets, setup.tls, setup.limits, Audit.OFF);
         network = PeerNetwork.open(loop, transport, config, thrown -> bug = thrown);
@@ -148,6 +158,15 @@ final class PeerNode implements AutoCloseable, PeerListener {
             network.start(self, this);
             return true;
         });
+    }
+
+    private static EventLoop timelessLoop(Transport transport) {
+        return new SingleThreadIoEventLoop(null, new DefaultThreadFactory("timeless"), transport.handlers()) {
+            @Override
+            public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long first, long delay, TimeUnit unit) {
+                return super.scheduleWithFixedDelay(task, 1, 1, TimeUnit.DAYS);
+            }
+        };
     }
 
     NodeId id() {

@@ -29,6 +29,7 @@ final class RawPeer implements AutoCloseable {
 
     private RawPeer(Socket socket) throws IOException {
         this.socket = socket;
+        socket.setSoTimeout(60_000); // the time-out of a test does not end a read
         in = new DataInputStream(socket.getInputStream());
         out = socket.getOutputStream();
     }
