@@ -23,6 +23,7 @@ class WaitingTest {
                     Thread.currentThread().interrupt();
                     return false;
                 }))
-                .isInstanceOf(InterruptedException.class);
+                .hasMessage("the test was interrupted");
+        assertThat(Thread.interrupted()).isTrue();
     }
 }
