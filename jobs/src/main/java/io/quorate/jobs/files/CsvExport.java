@@ -94,7 +94,7 @@ final class CsvExport implements Serializable {
         try {
             CsvFile csv = CsvFile.survey(plain, InputFile.UTF_8, options, Long.MAX_VALUE);
             return csv.layout().names().equals(names)
-                    && csv.layout().start().line() == 1
+                    && csv.layout().start() == 1
                     && (csv.starts().isEmpty()
                             || texts.stream().allMatch(i -> csv.types().get(i).kind() == Kind.TEXT));
         } catch (Refusal ambiguous) {

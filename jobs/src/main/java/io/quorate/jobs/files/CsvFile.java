@@ -4,7 +4,6 @@ import io.quorate.jobs.files.ColumnSurvey.Example;
 import io.quorate.jobs.files.ColumnType.Kind;
 import io.quorate.jobs.files.CsvDialect.Quotes;
 import io.quorate.jobs.files.CsvRows.Row;
-import io.quorate.jobs.files.CsvRows.Start;
 import io.quorate.jobs.run.Refusal;
 import io.quorate.spark.value.Numerals;
 import io.quorate.spark.value.Texts;
@@ -24,7 +23,7 @@ import java.util.stream.IntStream;
 /// @param numerals the numbers of each column as they are written
 /// @param texts the values of each column, for one that is not numbers
 /// @param quoted the columns that are text because a marked export has quoted their values
-/// @param starts rows at which a task can begin to read, in order; empty if the file has no data
+/// @param starts lines of the rows at which a task can begin to read, in order; empty if the file has no data
 /// @param notes remarks on the way in which the file is read
 record CsvFile(
         InputFile file,
@@ -34,13 +33,13 @@ record CsvFile(
         List<Numerals> numerals,
         List<Texts> texts,
         BitSet quoted,
-        List<Start> starts,
+        List<Long> starts,
         List<String> notes)
         implements Serializable {
     /// A pass over all rows, with one rule for quotes.
     ///
     /// @param backslashLine see [RowChecks#backslashLine]
-    private record Pass(CsvLayout layout, List<ColumnSurvey> columns, List<Start> starts, long backslashLine) {}
+    private record Pass(CsvLayout layout, List<ColumnSurvey> columns, List<Long> starts, long backslashLine) {}
 
     /// Reads a whole file, and finds its layout and its types.
     ///
@@ -96,7 +95,8 @@ record CsvFile(
                     .map(name ->
                             new ColumnSurvey(options.decimal, options.choices().isNumber(name)))
                     .toList();
-            List<Start> starts = new ArrayList<>();
+            List<Long> starts = new ArrayList<>();
+            long chars = 0;
             try (var rows = layout.rows(file, file.openText(encoding), layout.start(), options.lastLineOrMax())) {
                 var checks = new RowChecks(file, layout, options, layout.hasHeader() ? rows.next() : null);
                 for (Row row = rows.next(); row != null; row = rows.next()) {
@@ -107,12 +107,11 @@ record CsvFile(
                             columns.get(i).seeExported(cell, row.quoted().get(i), row.line());
                         else columns.get(i).see(cell, row.line());
                     }
-                    if (starts.isEmpty()
-                            || row.start().chars()
-                                            - starts.get(starts.size() - 1).chars()
-                                    >= pieceChars) {
-                        starts.add(row.start());
+                    if (starts.isEmpty() || chars >= pieceChars) {
+                        starts.add(row.line());
+                        chars = 0;
                     }
+                    chars += row.chars();
                 }
                 checks.end();
                 return new Pass(layout, columns, starts, checks.backslashLine());
@@ -201,8 +200,8 @@ record CsvFile(
             ways.add("--quotes " + dialect.quotes().name().toLowerCase(Locale.ROOT));
         if (dialect.isExport()) ways.add("quoted values as text, as batch sql writes them");
         if (hasDecimalComma) ways.add("decimal comma");
-        if (layout.hasHeader() && layout.start().line() > 1)
-            ways.add("header in line " + layout.start().line());
+        if (layout.hasHeader() && layout.start() > 1)
+            ways.add("header in line " + layout.start());
         return ways.isEmpty() ? Optional.empty() : Optional.of("read with " + String.join(", ", ways));
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.jobs.files;
 
 import io.quorate.jobs.files.CsvDialect.Quotes;
 import io.quorate.jobs.files.CsvRows.Row;
-import io.quorate.jobs.files.CsvRows.Start;
 import io.quorate.jobs.run.Refusal;
 import io.quorate.spark.value.Texts;
 import java.io.IOException;
@@ -22,9 +21,9 @@ import org.apache.commons.io.IOUtils;
 
 /// The layout of a CSV file, as its first rows show it.
 ///
-/// @param start the start of the header, or of the first row if there is no header
+/// @param start the line of the header, or of the first row if there is no header
 /// @param names the names of the columns; `_c0`, `_c1` and so on where the file has none
-record CsvLayout(String encoding, CsvDialect dialect, Start start, boolean hasHeader, List<String> names)
+record CsvLayout(String encoding, CsvDialect dialect, long start, boolean hasHeader, List<String> names)
         implements Serializable {
     private static final int SAMPLE_ROWS = 200;
     private static final int SAMPLE_CHARS = 1_000_000;
@@ -48,17 +47,13 @@ record CsvLayout(String encoding, CsvDialect dialect, Start start, boolean hasHe
 
     static CsvLayout of(InputFile file, String encoding, Quotes quotes, FileOptions options) throws IOException {
         String separators = options.separators();
-        Start first = Start.FIRST;
+        long first = options.headerLine == null ? 1 : Math.max(1, options.headerLine);
         try (Reader text = file.openText(encoding)) {
-            if (options.headerLine != null && options.headerLine > 1) {
-                first = startOf(options.headerLine, text, file);
-            } else {
-                char[] head = new char[16];
-                Matcher declared = SEPARATOR_LINE.matcher(new String(head, 0, IOUtils.read(text, head)));
-                if (declared.lookingAt()) {
-                    if (options.separator == null) separators = declared.group(1);
-                    first = new Start(declared.end(), 2);
-                }
+            char[] head = new char[16];
+            Matcher declared = SEPARATOR_LINE.matcher(new String(head, 0, IOUtils.read(text, head)));
+            if (first == 1 && declared.lookingAt()) {
+                if (options.separator == null) separators = declared.group(1);
+                first = 2;
             }
         }
         List<Sample> samples = new ArrayList<>();
@@ -74,7 +69,7 @@ record CsvLayout(String encoding, CsvDialect dialect, Start start, boolean hasHe
                     new CsvRows(file, file.openText(encoding), sample.dialect(), first, options.lastLineOrMax())) {
                 rows.next(); // throws, if a malformed first row ended the sample
             }
-            throw file.refusal("has no rows");
+            throw file.refusal(first == 1 ? "has no rows" : "has no rows from line " + first + " on");
         }
         Row header = options.headerLine == null
                 ? header(sample, file)
@@ -85,7 +80,7 @@ record CsvLayout(String encoding, CsvDialect dialect, Start start, boolean hasHe
                 && header.cells().subList(1, header.extent()).stream().allMatch(cell -> cell.startsWith(" "));
         List<String> names = names(header, hasHeader ? count : header.cells().size(), hasHeader, file);
         var dialect = new CsvDialect(sample.dialect().separator(), quotes, isPadded, 0);
-        return new CsvLayout(encoding, dialect, header.start(), hasHeader, names);
+        return new CsvLayout(encoding, dialect, header.line(), hasHeader, names);
     }
 
     private static boolean isMarkedExport(Sample sample, FileOptions options) {
@@ -99,10 +94,10 @@ record CsvLayout(String encoding, CsvDialect dialect, Start start, boolean hasHe
         List<String> names =
                 checked(header.cells().stream().map(CsvLines::unguarded).toList(), header, file);
         var dialect = new CsvDialect(',', Quotes.DOUBLED, false, names.size());
-        return new CsvLayout(encoding, dialect, header.start(), true, names);
+        return new CsvLayout(encoding, dialect, header.line(), true, names);
     }
 
-    CsvRows rows(InputFile file, Reader text, Start first, long lastLine) throws IOException {
+    CsvRows rows(InputFile file, Reader text, long first, long lastLine) throws IOException {
         return new CsvRows(file, text, dialect, first, lastLine);
     }
 
@@ -111,23 +106,15 @@ record CsvLayout(String encoding, CsvDialect dialect, Start start, boolean hasHe
         return name.replaceAll("^[\\s\\h\\p{Cf}]++|(?<![\\s\\h\\p{Cf}])[\\s\\h\\p{Cf}]++$", "");
     }
 
-    private static Start startOf(int line, Reader text, InputFile file) throws IOException {
-        long chars = 0;
-        int reached = 1;
-        for (int previous = 0, c = text.read(); c >= 0; previous = c, c = text.read(), chars++) {
-            if (previous == '\n' || previous == '\r' && c != '\n') reached++;
-            if (reached == line) return new Start(chars, line);
-        }
-        throw file.refusal("has no line " + line);
-    }
-
-    private static Sample sample(InputFile file, String encoding, CsvDialect dialect, Start first, long lastLine)
+    private static Sample sample(InputFile file, String encoding, CsvDialect dialect, long first, long lastLine)
             throws IOException {
         List<Row> rows = new ArrayList<>();
         try (var all = new CsvRows(file, file.openText(encoding), dialect, first, lastLine)) {
+            long chars = 0;
             for (Row row = all.next(); row != null; row = all.next()) {
                 rows.add(row);
-                if (rows.size() == SAMPLE_ROWS || row.start().chars() - first.chars() > SAMPLE_CHARS) break;
+                if (rows.size() == SAMPLE_ROWS || chars > SAMPLE_CHARS) break;
+                chars += row.chars();
             }
         } catch (Refusal malformed) {
             // A wrong separator often ends here. With the right separator, the survey finds the mistake again.

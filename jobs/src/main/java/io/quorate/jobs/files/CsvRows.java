@@ -1,40 +1,33 @@
 package io.quorate.jobs.files;
 
+import com.univocity.parsers.common.TextParsingException;
+import com.univocity.parsers.csv.CsvParser;
 import io.quorate.jobs.files.CsvDialect.Quotes;
 import io.quorate.jobs.run.Refusal;
+import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.Reader;
-import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import org.apache.commons.io.IOUtils;
+import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of a CSV file, with their lines. Empty rows are left out, except in a marked export.
+/// The rows of a CSV file, with their lines, as Spark's parser reads them.
 ///
-/// The parsers of Commons CSV and of Spark do not tell which cells were quoted, and the checks of a file need that.
+/// Empty rows are left out, except in a marked export.
 final class CsvRows implements Closeable {
     /// Bounds the memory that a quote without an end can take.
     private static final int ROW_CHARS_MAX = 16_000_000;
 
-    private static final int BUFFER_CHARS = 1 << 14;
-    private static final int END = -1;
-
-    /// The start of a row.
-    ///
-    /// @param chars characters before it
-    /// @param line its line, from 1
-    record Start(long chars, long line) implements Serializable {
-        static final Start FIRST = new Start(0, 1);
-    }
-
     /// @param quoted the indexes of the cells in quotes
     /// @param isAfterGap whether an empty row precedes it
-    record Row(Start start, List<String> cells, BitSet quoted, boolean isAfterGap) {
-        long line() {
-            return start.line();
+    record Row(long line, List<String> cells, BitSet quoted, boolean isAfterGap) {
+        /// About the number of characters that the row has in its file.
+        long chars() {
+            return cells.stream().mapToLong(cell -> cell.length() + 1L).sum();
         }
 
         /// The number of cells up to the last one that is not empty.
@@ -53,50 +46,44 @@ final class CsvRows implements Closeable {
     }
 
     private final InputFile file;
-    private final Reader text;
     private final CsvDialect dialect;
     private final long lastLine;
-    private final StringBuilder cell = new StringBuilder();
-    private final char[] buffer = new char[BUFFER_CHARS];
-    private int position;
-    private int limit;
-    /// The place of the next character.
-    private long chars;
-
-    private long line;
-    /// The start of the present row.
-    private Start start;
+    private final LineFeeds text;
+    private final CsvParser parser;
+    /// The line in which the next row begins.
+    private long line = 1;
 
     /// @param text the file's text from its beginning; closed with this object
     /// @param lastLine the last line in which a row may begin
-    CsvRows(InputFile file, Reader text, CsvDialect dialect, Start first, long lastLine) throws IOException {
+    CsvRows(InputFile file, Reader text, CsvDialect dialect, long firstLine, long lastLine) throws IOException {
         this.file = file;
-        this.text = text;
         this.dialect = dialect;
         this.lastLine = lastLine;
-        start = first;
-        chars = first.chars();
-        line = first.line();
-        IOUtils.skipFully(text, chars);
+        var lines = new BufferedReader(text);
+        while (line < firstLine && lines.readLine() != null) line++;
+        this.text = new LineFeeds(lines);
+        parser = new CsvParser(dialect.settings());
+        parser.beginParsing(this.text);
     }
 
     /// The next row, or null at the end.
     @Nullable
     Row next() {
-        for (boolean isAfterGap = false; line <= lastLine && peek() != END; isAfterGap = true) {
-            start = new Start(chars, line);
-            List<String> cells = new ArrayList<>();
-            var quoted = new BitSet();
-            do {
-                if (dialect.isPadded()) skipBlanks();
-                boolean isQuoted = dialect.quotes() != Quotes.NONE && skip('"');
-                if (isQuoted) quoted.set(cells.size());
-                cells.add(isQuoted ? quotedCell() : plainCell());
-            } while (skip(dialect.separator()));
-            skip('\r');
-            skip('\n');
-            var row = new Row(start, cells, quoted, isAfterGap);
-            if (row.extent() > 0 || cells.size() == dialect.exportColumns()) return row;
+        String[] values;
+        for (boolean isAfterGap = false; line <= lastLine && (values = parsed()) != null; isAfterGap = true) {
+            var row = new Row(line++, new ArrayList<>(), new BitSet(), isAfterGap);
+            for (String value : values) {
+                if (dialect.quotes() == Quotes.NONE || !value.startsWith("\"")) {
+                    row.cells().add(StringUtils.stripEnd(value, "\r"));
+                    continue;
+                }
+                // The parser lets a value run to the end of the text, and that is a line feed.
+                if (!value.endsWith("\"")) throw new BrokenQuotes(file, row.line(), "a quoted value is not closed");
+                row.quoted().set(row.cells().size());
+                row.cells().add(LineFeeds.restored(value.substring(1, value.length() - 1)));
+                line += StringUtils.countMatches(value, '\n');
+            }
+            if (row.extent() > 0 || values.length == dialect.exportColumns()) return row;
         }
         return null;
     }
@@ -111,60 +98,18 @@ final class CsvRows implements Closeable {
         text.close();
     }
 
-    private String plainCell() {
-        cell.setLength(0);
-        while (!isAtEndOfCell()) cell.append(take());
-        return dialect.isPadded() ? cell.toString().stripTrailing() : cell.toString();
-    }
-
-    private String quotedCell() {
-        cell.setLength(0);
-        while (true) {
-            if (peek() == END) throw new BrokenQuotes(file, start.line(), "a quoted value is not closed");
-            char c = take();
-            if (c == '"' && !(dialect.quotes() == Quotes.DOUBLED && skip('"'))) break;
-            boolean isEscape = c == '\\' && dialect.quotes() == Quotes.BACKSLASH && (peek() == '"' || peek() == '\\');
-            cell.append(isEscape ? take() : c);
-        }
-        skipBlanks();
-        if (isAtEndOfCell()) return cell.toString();
-        throw new BrokenQuotes(file, start.line(), "a quoted value is not closed, or has a bare quote in it");
-    }
-
-    private boolean isAtEndOfCell() {
-        int c = peek();
-        return c == dialect.separator() || c == '\n' || c == '\r' || c == END;
-    }
-
-    private void skipBlanks() {
-        while (!isAtEndOfCell() && Character.isWhitespace(peek())) take();
-    }
-
-    private boolean skip(char expected) {
-        if (peek() != expected) return false;
-        take();
-        return true;
-    }
-
-    /// The character that [#peek] has shown.
-    private char take() {
-        char c = buffer[position++];
-        if (++chars - start.chars() > ROW_CHARS_MAX) {
-            throw new BrokenQuotes(file, start.line(), "the row has over 16 million characters, or an open quote");
-        }
-        if (c == '\n' || c == '\r' && peek() != '\n') line++;
-        return c;
-    }
-
-    private int peek() {
-        if (position == limit) {
-            try {
-                limit = Math.max(0, text.read(buffer));
-                position = 0;
-            } catch (IOException failure) {
-                throw file.unreadable(failure);
+    private String @Nullable [] parsed() {
+        text.allow(ROW_CHARS_MAX);
+        try {
+            return parser.parseNext();
+        } catch (TextParsingException failure) {
+            if (text.isExhausted()) {
+                throw new BrokenQuotes(file, line, "the row has over 16 million characters, or an open quote");
             }
+            IOException cause = ExceptionUtils.throwableOfType(failure, IOException.class);
+            if (cause != null) throw file.unreadable(cause);
+            if (failure.getColumnIndex() >= CsvDialect.COLUMNS_MAX) throw file.refusal(line, "has too many values");
+            throw new BrokenQuotes(file, line, "a quoted value is not closed, or has a bare quote in it");
         }
-        return position < limit ? buffer[position] : END;
     }
 }

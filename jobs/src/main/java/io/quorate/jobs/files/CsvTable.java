@@ -1,7 +1,6 @@
 package io.quorate.jobs.files;
 
 import io.quorate.jobs.files.ColumnType.Kind;
-import io.quorate.jobs.files.CsvRows.Start;
 import io.quorate.jobs.run.Refusal;
 import io.quorate.jobs.run.Run;
 import io.quorate.spark.value.Choices;
@@ -31,8 +30,8 @@ final class CsvTable {
 
     private CsvTable() {}
 
-    /// The rows from `first` to `lastLine` of a file.
-    record Piece(CsvFile csv, List<ColumnType> types, Start first, long lastLine) implements Serializable {
+    /// The rows from the line `first` to `lastLine` of a file.
+    record Piece(CsvFile csv, List<ColumnType> types, long first, long lastLine) implements Serializable {
         /// @param text the file's text from its beginning
         Stream<Row> rows(Reader text) throws IOException {
             CsvRows rows = csv.layout().rows(csv.file(), text, first, lastLine);
@@ -91,13 +90,13 @@ final class CsvTable {
     }
 
     static List<Piece> pieces(CsvFile csv, List<ColumnType> types, int countMax, long lastLine) {
-        List<Start> starts = csv.starts();
+        List<Long> starts = csv.starts();
         int count = Math.min(countMax, starts.size());
         List<Piece> pieces = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             long last = i + 1 == count
                     ? lastLine
-                    : starts.get((i + 1) * starts.size() / count).line() - 1;
+                    : starts.get((i + 1) * starts.size() / count) - 1;
             pieces.add(new Piece(csv, types, starts.get(i * starts.size() / count), last));
         }
         return pieces;
@@ -111,7 +110,7 @@ final class CsvTable {
             if (!csv.layout().names().equals(names)) {
                 throw csv.file()
                         .refusal(
-                                csv.layout().start().line(),
+                                csv.layout().start(),
                                 "has the columns " + csv.layout().names() + ", but "
                                         + first.file().name() + " has " + names);
             }

@@ -46,6 +46,7 @@ class TextFilesTest {
                 PLAIN.replace("\n", "\r\n"),
                 PLAIN.replace("\n", "\r"),
                 PLAIN.replace("\n", "\r\r\n"),
+                PLAIN.replaceFirst("\n", "\r").replaceFirst("\n", "\r\n"),
                 PLAIN.replace("\n", ",\n"),
                 PLAIN.replace(",", ", "),
                 PLAIN.replace(',', '\t'),
@@ -270,6 +271,22 @@ class TextFilesTest {
     void piecesBeginBetweenRowsNotAtQuotedLineBreaks() throws IOException {
         assertThat(read("a,b\r\n\"x\r\n2,y\",1\r\n\r\n\"say \"\"hi\"\"\",2\r\nz,3".getBytes(UTF_8)))
                 .isEqualTo("[a, b] [[x\r\n2,y,1], [say \"hi\",2], [z,3]]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n", "\r", "\r\r\n"})
+    void aQuotedLineEndStaysAsItIsWhereverABufferEnds(String end) throws IOException {
+        String text = "k,v" + end + ("1,\"a" + end + "bb\"" + end).repeat(20_000);
+        var options = options("--quotes=DOUBLED");
+        assertThat(Samples.rows(survey(text.getBytes(UTF_8), options), options, 3))
+                .hasSize(20_000)
+                .allMatch(row -> row.getString(1).equals("a" + end + "bb"));
+    }
+
+    @Test
+    void aRowThatWouldFillTheMemoryIsRefused() {
+        assertRefused(("a,b\n1,2\n3,\"" + "x".repeat(17_000_000)).getBytes(UTF_8), "f, line 3: the row has over 16");
+        assertRefused(("a,b\n1,2\n3,4\n" + "5,".repeat(70_000)).getBytes(UTF_8), "f, line 4: has too many values");
     }
 
     @Test
