@@ -6,8 +6,8 @@ import org.junit.jupiter.api.Assumptions;
 public final class Skips {
     private Skips() {}
 
-    /// Skips the test if the machine lacks something. On the build server the test fails instead, because nobody
-    /// would notice the skip.
+    /// Skips the test if the machine lacks something. On the build server the test fails instead, because
+    /// nobody would notice the skip.
     ///
     /// @param need what the test needs, such as "root, to mount a file system"
     public static void unless(boolean isMet, String need) {

@@ -15,10 +15,10 @@ public final class Waiting {
 
     /// Waits for a condition of other threads or processes.
     ///
-    /// The first look is at once, and each pause is a millisecond longer than the one before. So a short wait stays
-    /// short, and a long one leaves the processor to the nodes. The condition runs in the caller's thread, which owns
-    /// its connections. Exceptions of other threads are left to [NoBugs]. The library would ignore the interrupt
-    /// by which JUnit ends a test at its time-out.
+    /// The first look is at once, and each pause is a millisecond longer than the one before. So a short wait
+    /// stays short, and a long one leaves the processor to the nodes. The condition runs in the caller's
+    /// thread, which owns its connections. Exceptions of other threads are left to [NoBugs]. The library would
+    /// ignore the interrupt by which JUnit ends a test at its time-out.
     public static ConditionFactory await() {
         return Awaitility.await()
                 .pollInSameThread()

@@ -167,7 +167,9 @@ class SecureClusterTest {
                         1, folder.resolve("old"), _ -> List.of("partition=one", "requirepass-file=" + password));
                 var client = new RespClient(old.port(0))) {
             client.call("AUTH", new String("pässword".getBytes(UTF_8), ISO_8859_1));
-            Object reply = await().until(() -> client.ask("SET", "imported", "value"), each -> !(each instanceof RespClient.Refused(String why) && why.matches(PASSING)));
+            Object reply = await().until(
+                            () -> client.ask("SET", "imported", "value"),
+                            each -> !(each instanceof RespClient.Refused(String why) && why.matches(PASSING)));
             assertThat(reply).isEqualTo("OK");
             Run copied = quorate("import --from 127.0.0.1:" + old.port(0) + " --from-password-file " + password
                     + " --to rediss://127.0.0.1:7001 --state data/state" + TLS + ADMIN);

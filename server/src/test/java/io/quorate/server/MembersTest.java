@@ -167,7 +167,9 @@ class MembersTest {
                     .anyMatch(alarm -> alarm.matches("n3 has returned.*`quorate node remove n3 --force`.*")));
             assertThat(ask(cluster, 0, "NODE REMOVE n3 FORCE")).doesNotStartWith("-");
             await().until(() -> report(cluster, 0).getConfigList("members").stream()
-                    .filter(member -> member.getString("state").equals("member")).count() >= 3);
+                            .filter(member -> member.getString("state").equals("member"))
+                            .count()
+                    >= 3);
             awaitInPlace(cluster, 0);
             assertWritten(cluster, 0, "a");
         }

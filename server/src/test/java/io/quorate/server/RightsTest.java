@@ -279,7 +279,8 @@ class RightsTest {
                 "FUNCTION LOAD \"#!lua name=spin\\nredis.register_function('spin', function() while true do end end)\"",
                 2);
         admin.send("FCALL spin 1 foreign");
-        String seen = await().until(() -> node.talk("AUTH u any\r\nFUNCTION STATS\r\nQUIT\r\n"), stats -> stats.contains("spin"));
+        String seen = await().until(
+                        () -> node.talk("AUTH u any\r\nFUNCTION STATS\r\nQUIT\r\n"), stats -> stats.contains("spin"));
         String whole = asDefault("FUNCTION STATS\r\nFUNCTION KILL");
         admin.read(1);
 

@@ -44,9 +44,10 @@ class WatermarkTest {
     private static long awaitNow(int port, String table) throws IOException {
         long now = System.currentTimeMillis();
         return await().until(() -> watermark(port, table), mark -> {
-            assertThat(mark.millis()).isLessThanOrEqualTo(System.currentTimeMillis());
-            return mark.millis() >= now && mark.isMoving();
-        }).millis();
+                    assertThat(mark.millis()).isLessThanOrEqualTo(System.currentTimeMillis());
+                    return mark.millis() >= now && mark.isMoving();
+                })
+                .millis();
     }
 
     @Test

@@ -165,7 +165,8 @@ class FullDiskTest {
     /// Retries until it succeeds, as the shard does: RocksDB checks for free space every five seconds and does not
     /// report when it has resumed.
     private static void retry(Supplier<OrderedStore.Outcome> refused) {
-        OrderedStore.Outcome outcome = await().alias("there is room again").until(refused::get, each -> !(each instanceof OrderedStore.Outcome.NoSpace));
+        OrderedStore.Outcome outcome = await().alias("there is room again")
+                .until(refused::get, each -> !(each instanceof OrderedStore.Outcome.NoSpace));
         assertThat(outcome).isEqualTo(DONE);
     }
 

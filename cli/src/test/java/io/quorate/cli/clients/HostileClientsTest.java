@@ -57,8 +57,10 @@ class HostileClientsTest {
     void clientsLeaveNothingBehind() throws IOException {
         for (int node = 0; node < NODES; node++) {
             try (var client = new RespClient(nodes.port(node))) {
-                await().alias("only one client is left").until(() -> figure(client, "clients", "connected_clients") == 1);
-                await().alias("memory comes back").until(() -> figure(client, "memory", "mem_clients_normal") < IDLE_BYTES_MAX);
+                await().alias("only one client is left")
+                        .until(() -> figure(client, "clients", "connected_clients") == 1);
+                await().alias("memory comes back")
+                        .until(() -> figure(client, "memory", "mem_clients_normal") < IDLE_BYTES_MAX);
             }
         }
     }

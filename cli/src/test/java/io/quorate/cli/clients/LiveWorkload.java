@@ -228,7 +228,9 @@ final class LiveWorkload implements AutoCloseable {
     void awaitMaps(RespClient witness) throws IOException {
         await().untilAsserted(() -> {
             SlotMap map = SlotMap.of(witness);
-            assertThat(applications.stream().filter(each -> each.isCluster && !each.knows(map)).map(each -> each.name))
+            assertThat(applications.stream()
+                            .filter(each -> each.isCluster && !each.knows(map))
+                            .map(each -> each.name))
                     .as("clients that know other leaders")
                     .isEmpty();
         });

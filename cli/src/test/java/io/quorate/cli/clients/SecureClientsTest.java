@@ -146,16 +146,21 @@ class SecureClientsTest {
     /// Pauses between two attempts, and fails if they have taken far too long.
     /// Other failures may come first: a library may still have a connection to the process that was killed.
     private static void assertRefusesOtherKeys(Library library, LiveClient client) {
-        await().alias(library.name()).until(() -> {
-            Throwable failure = catchThrowable(() -> client.ask("SET", "other", "v"));
-            assertThat(failure).as(library.name()).isNotNull();
-            return failure.toString();
-        }, failure -> failure.contains("No permissions to access a key"));
+        await().alias(library.name())
+                .until(
+                        () -> {
+                            Throwable failure = catchThrowable(() -> client.ask("SET", "other", "v"));
+                            assertThat(failure).as(library.name()).isNotNull();
+                            return failure.toString();
+                        },
+                        failure -> failure.contains("No permissions to access a key"));
     }
 
     /// The first output that does not ask to try again: leaders move back to a node that has returned.
     private String redisCli(int port, String... words) throws IOException {
-        return await().until(() -> redisCliOnce(port, words), said -> !said.matches("(TRYAGAIN|CLUSTERDOWN|NOQUORUM|LOADING|UNCERTAIN) .*"));
+        return await().until(
+                        () -> redisCliOnce(port, words),
+                        said -> !said.matches("(TRYAGAIN|CLUSTERDOWN|NOQUORUM|LOADING|UNCERTAIN) .*"));
     }
 
     private String redisCliOnce(int port, String... words) throws IOException {

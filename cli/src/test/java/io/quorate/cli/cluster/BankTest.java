@@ -104,7 +104,8 @@ class BankTest {
     /// Repeats a request until it is answered with `OK`.
     private static void insist(ClusterProcesses cluster, int node, String... request) throws IOException {
         try (var client = new RespClient(cluster.address(node), (int) TimeUnit.NANOSECONDS.toMillis(PATIENCE_NANOS))) {
-            await().untilAsserted(() -> assertThat(client.ask(request)).as(cluster::output).isEqualTo("OK"));
+            await().untilAsserted(() ->
+                    assertThat(client.ask(request)).as(cluster::output).isEqualTo("OK"));
         }
     }
 

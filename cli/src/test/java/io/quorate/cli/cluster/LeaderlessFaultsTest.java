@@ -46,7 +46,8 @@ class LeaderlessFaultsTest {
 
     /// Asks until a node has the values of both sides: each table becomes equal in its own time.
     private static void awaitSiblings(ClusterProcesses cluster, int node, String key) throws IOException {
-        await().untilAsserted(() -> assertThat(ask(cluster, node, "SIBLINGS", key)).asString().contains("of0", "of1"));
+        await().untilAsserted(() ->
+                assertThat(ask(cluster, node, "SIBLINGS", key)).asString().contains("of0", "of1"));
     }
 
     @Test
@@ -54,7 +55,8 @@ class LeaderlessFaultsTest {
     void bothSidesOfACutTakeWritesAndBecomeEqual() throws Exception {
         try (var hosts = Privileged.open(() -> Hosts.open(NODES));
                 var cluster = ClusterProcesses.start(sites(hosts), folder, ClusterProcesses.BRIEF)) {
-            awaitReply(cluster, 0, "OK", "TABLE", "CREATE", "likes", "replication=quorum", "r=1", "w=1", "conflict=crdt");
+            awaitReply(
+                    cluster, 0, "OK", "TABLE", "CREATE", "likes", "replication=quorum", "r=1", "w=1", "conflict=crdt");
             awaitReply(cluster, 0, "OK", "TABLE", "CREATE", "carts", "AS", "available");
             for (int other = 1; other < NODES; other++) {
                 hosts.lose(0, other, 1);
@@ -95,7 +97,8 @@ class LeaderlessFaultsTest {
     void acknowledgedWritesSurviveKilledNodes() throws Exception {
         try (var cluster = ClusterProcesses.start(NODES, folder)) {
             awaitReply(cluster, 0, "OK", "TABLE", "CREATE", "device", "replication=quorum", "conflict=lww");
-            awaitReply(cluster, 0, "OK", "TABLE", "CREATE", "likes", "replication=quorum", "r=1", "w=1", "conflict=crdt");
+            awaitReply(
+                    cluster, 0, "OK", "TABLE", "CREATE", "likes", "replication=quorum", "r=1", "w=1", "conflict=crdt");
             Map<String, String> written = new TreeMap<>();
             for (int round = 0; round < 2 * NODES; round++) {
                 int killed = round % NODES;

@@ -31,7 +31,6 @@ class SplitCopiesTest {
     /// A cluster that takes longer for a step hangs.
     private static final int PATIENCE_MILLIS = 120_000;
 
-
     @TempDir
     private Path folder;
 
@@ -133,7 +132,10 @@ class SplitCopiesTest {
     private static void startUntilReady(ClusterProcesses cluster, int node) throws Exception {
         cluster.launch(node);
         cluster.awaitReady(node);
-        await().untilAsserted(() -> assertThat(cluster.admin(node).get("/readyz").isOk()).as(cluster::output).isTrue());
+        await().untilAsserted(
+                        () -> assertThat(cluster.admin(node).get("/readyz").isOk())
+                                .as(cluster::output)
+                                .isTrue());
     }
 
     private ClusterProcesses start(Hosts hosts, int count) throws IOException {

@@ -19,6 +19,8 @@ public final class Await {
 
     /// Repeats a check until it passes. A process that does not answer yet fails no test.
     public static void until(Check check) {
-        await().pollInterval(LOOK_EVERY).ignoreExceptionsInstanceOf(IOException.class).untilAsserted(check::run);
+        await().pollInterval(LOOK_EVERY)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(check::run);
     }
 }

@@ -44,7 +44,6 @@ class MoveInTest {
     /// Lines of the application between two faults.
     private static final int LINES = 40;
 
-
     @TempDir
     private Path folder;
 
@@ -240,6 +239,9 @@ class MoveInTest {
 
     /// The libraries throw while they have no master.
     static void await(Callable<Boolean> isSo) {
-        Waiting.await().ignoreExceptionsMatching(failure -> failure instanceof JedisException || failure instanceof RedisException).until(isSo);
+        Waiting.await()
+                .ignoreExceptionsMatching(
+                        failure -> failure instanceof JedisException || failure instanceof RedisException)
+                .until(isSo);
     }
 }

@@ -165,6 +165,8 @@ class DevTest {
 
     /// The first reply that does not ask to try again: another node may have to take over first.
     private static Object answer(RespClient client, String... request) throws IOException {
-        return await().until(() -> Objects.requireNonNullElse(client.ask(request), "nothing"), answer -> !(answer instanceof RespClient.Refused));
+        return await().until(
+                        () -> Objects.requireNonNullElse(client.ask(request), "nothing"),
+                        answer -> !(answer instanceof RespClient.Refused));
     }
 }

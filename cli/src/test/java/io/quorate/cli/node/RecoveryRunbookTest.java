@@ -45,7 +45,9 @@ class RecoveryRunbookTest {
 
     /// The reply to a request, which is repeated while nothing is done.
     private static Object ask(int port, String... request) throws IOException {
-        return await().until(() -> askOnce(port, request), reply -> !(reply instanceof RespClient.Refused(String why) && why.startsWith("TRYAGAIN")));
+        return await().until(
+                        () -> askOnce(port, request),
+                        reply -> !(reply instanceof RespClient.Refused(String why) && why.startsWith("TRYAGAIN")));
     }
 
     private static Object askOnce(int port, String... request) throws IOException {

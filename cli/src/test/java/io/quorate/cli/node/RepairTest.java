@@ -155,7 +155,8 @@ class RepairTest {
         try {
             Waiting.await().ignoreExceptionsInstanceOf(IOException.class).untilAsserted(check);
         } catch (ConditionTimeoutException late) {
-            throw new AssertionError(nodes.values().stream().map(Launched::output).toList().toString(), late);
+            throw new AssertionError(
+                    nodes.values().stream().map(Launched::output).toList().toString(), late);
         }
     }
 

@@ -21,7 +21,6 @@ final class Terminal implements AutoCloseable {
     /// Long enough for a machine that builds and tests at the same time; a command that takes longer hangs.
     private static final Duration WITHIN = Duration.ofMinutes(3);
 
-
     private final Path folder;
     private final Path screen;
     private @Nullable Process foreground;
@@ -82,7 +81,9 @@ final class Terminal implements AutoCloseable {
         Process process =
                 shell("exec " + command).redirectOutput(screen.toFile()).start();
         foreground = process;
-        List<String> printed = await().until(() -> Files.readAllLines(screen, StandardCharsets.UTF_8), lines -> lines.stream().anyMatch(last) || !process.isAlive());
+        List<String> printed = await().until(
+                        () -> Files.readAllLines(screen, StandardCharsets.UTF_8),
+                        lines -> lines.stream().anyMatch(last) || !process.isAlive());
         if (printed.stream().noneMatch(last)) throw new IOException(command + " is not ready; it said: " + printed);
         return new ArrayList<>(printed);
     }

@@ -14,8 +14,8 @@ import net.jpountz.lz4.LZ4Factory;
 import org.xerial.snappy.SnappyError;
 import org.xerial.snappy.SnappyInputStream;
 
-/// The bytes of one file of a log, decompressed. The first bytes show the compression, whatever the name: no library
-/// detects the stream formats that Spark uses for lz4, snappy and lzf.
+/// The bytes of one file of a log, decompressed. The first bytes show the compression, whatever the name: no
+/// library detects the stream formats that Spark uses for lz4, snappy and lzf.
 ///
 /// The file of a running job ends within a compressed block. That is no error: the bytes end before the block.
 final class LogBytes {

@@ -29,7 +29,7 @@ record CsvDialect(char separator, Quotes quotes, boolean isPadded, int exportCol
         return exportColumns > 0;
     }
 
-    /// Settings of the parser. It keeps the quotes around a value, because the checks of a file need to know of them.
+    /// Settings of the parser. It keeps the quotes around a value, because the checks of a file need them.
     CsvParserSettings settings() {
         var settings = new CsvParserSettings();
         CsvFormat format = settings.getFormat();

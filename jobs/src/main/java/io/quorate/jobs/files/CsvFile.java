@@ -200,8 +200,7 @@ record CsvFile(
             ways.add("--quotes " + dialect.quotes().name().toLowerCase(Locale.ROOT));
         if (dialect.isExport()) ways.add("quoted values as text, as batch sql writes them");
         if (hasDecimalComma) ways.add("decimal comma");
-        if (layout.hasHeader() && layout.start() > 1)
-            ways.add("header in line " + layout.start());
+        if (layout.hasHeader() && layout.start() > 1) ways.add("header in line " + layout.start());
         return ways.isEmpty() ? Optional.empty() : Optional.of("read with " + String.join(", ", ways));
     }
 }

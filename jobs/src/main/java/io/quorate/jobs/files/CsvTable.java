@@ -94,9 +94,7 @@ final class CsvTable {
         int count = Math.min(countMax, starts.size());
         List<Piece> pieces = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            long last = i + 1 == count
-                    ? lastLine
-                    : starts.get((i + 1) * starts.size() / count) - 1;
+            long last = i + 1 == count ? lastLine : starts.get((i + 1) * starts.size() / count) - 1;
             pieces.add(new Piece(csv, types, starts.get(i * starts.size() / count), last));
         }
         return pieces;

@@ -15,7 +15,8 @@ public final class FileOptions implements Serializable {
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
-            description = "Encoding of the input files, such as windows-1252 (default: UTF-8, or that of a byte order mark).")
+            description =
+                    "Encoding of the input files, such as windows-1252 (default: UTF-8, or that of a byte order mark).")
     @Nullable
     String encoding;
 

@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.io.Reader;
 import java.util.regex.Pattern;
 
-/// Text in which every line ends with a line feed, also the last. The parser of CSV knows only one kind of line end,
-/// but a file may mix them.
+/// Text in which every line ends with a line feed, also the last. The parser of CSV knows only one kind of line
+/// end, but a file may mix them.
 final class LineFeeds extends Reader {
     private static final Pattern LONE_RETURN = Pattern.compile("\r(?!\n)");
-    /// Stands for a lone carriage return. The text cannot have it otherwise, because its first return is a lone one.
+    /// Stands for a lone carriage return. It is unambiguous, because its own first return is a lone one.
     private static final String STAND_IN = "\r\r\n";
 
     private final BufferedReader text;

@@ -50,7 +50,10 @@ public final class WordCountCommand implements Callable<Integer> {
     @Option(names = "--limit", paramLabel = "N", description = "Number of words to show (default: 10).")
     private int limit = 10;
 
-    @Option(names = "--encoding", paramLabel = "NAME", description = "Encoding of the files (default: UTF-8, or that of a byte order mark).")
+    @Option(
+            names = "--encoding",
+            paramLabel = "NAME",
+            description = "Encoding of the files (default: UTF-8, or that of a byte order mark).")
     private @Nullable String encoding;
 
     @Mixin

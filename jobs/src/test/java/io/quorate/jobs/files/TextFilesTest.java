@@ -221,7 +221,9 @@ class TextFilesTest {
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\r\n", "\r"})
     void anInvalidByteIsFoundInItsLine(String end) {
-        byte[] mixed = (PLAIN + "1,Köln,2\n".repeat(20_000) + "1,?,2\n3,x,4\n").replace("\n", end).getBytes(UTF_8);
+        byte[] mixed = (PLAIN + "1,Köln,2\n".repeat(20_000) + "1,?,2\n3,x,4\n")
+                .replace("\n", end)
+                .getBytes(UTF_8);
         mixed[ArrayUtils.indexOf(mixed, (byte) '?')] = (byte) 0xe9;
         assertRefused(mixed, "f, line 20004: is not text in UTF-8");
     }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /// HOCON is generous: `abc#def` is `abc`, `'abc'` keeps its quotes, and a file with the line ends of an old Macintosh
 /// is one comment. A value that is silently cut or changed may be a password, so such a line is refused.
 final class SettingsText {
-    /// Stands for bytes that are not valid in a file's encoding: half of a surrogate pair, which no valid text has.
+    /// Stands for bytes that a file's encoding does not allow: half a surrogate pair, which no valid text has.
     private static final char INVALID = '\uD800';
 
     /// A setting on its own line: the path of the key, then the value.
@@ -60,10 +60,14 @@ final class SettingsText {
     /// The text of a file without a byte order mark, with `\n` at the end of each line.
     static String decoded(byte[] bytes) {
         int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-        CharsetDecoder decoder = (mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).newDecoder();
+        CharsetDecoder decoder =
+                (mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).newDecoder();
         String text;
         try {
-            text = decoder.onMalformedInput(CodingErrorAction.REPLACE).replaceWith(String.valueOf(INVALID)).decode(ByteBuffer.wrap(bytes)).toString();
+            text = decoder.onMalformedInput(CodingErrorAction.REPLACE)
+                    .replaceWith(String.valueOf(INVALID))
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
         } catch (CharacterCodingException impossible) {
             throw new IllegalStateException(impossible);
         }
@@ -71,7 +75,7 @@ final class SettingsText {
         return text.replace("\r\n", "\n").replace('\r', '\n');
     }
 
-    /// False if a part of a [decoded][#decoded] text stands for bytes that are not valid in the file's encoding.
+    /// False if a part of a [decoded][#decoded] text stands for bytes that the encoding does not allow.
     static boolean isValid(String text) {
         return text.codePoints().noneMatch(letter -> letter == INVALID);
     }

@@ -50,7 +50,8 @@ class ConsoleApiTest {
 
     /// The first answer for which the node was not too slow.
     private Config api(String path, String login) throws IOException {
-        String response = await().until(() -> get("/api/v1/" + path, login), each -> !each.contains("have not answered yet"));
+        String response =
+                await().until(() -> get("/api/v1/" + path, login), each -> !each.contains("have not answered yet"));
         assertThat(response).startsWith("HTTP/1.1 200 ");
         return ConfigFactory.parseString(
                 response.substring(response.indexOf("\r\n\r\n")),

@@ -124,7 +124,8 @@ class PeerBridgeTest {
                 busy.onShard(() -> busy.bridge.send(other.id, "frame".getBytes(UTF_8), false));
             }
             await().until(() -> other.heard.get() >= 1);
-            await().until(() -> busy.bridge.links().stream().anyMatch(link -> link.sendsSince().isPresent()));
+            await().until(() -> busy.bridge.links().stream()
+                    .anyMatch(link -> link.sendsSince().isPresent()));
             busy.onShard(() -> {
                 var opinions = List.of(new Opinion(other.id, new Incarnation(1, 0), Sight.HEARD));
                 int before = other.received.get();

@@ -91,7 +91,8 @@ class TlsClusterTest {
     }
 
     private static void awaitPorts(RespClient client, String subcommand, Set<Integer> expected) throws Exception {
-        await().until(() -> ports(String.valueOf(client.call("CLUSTER", subcommand))).equals(expected));
+        await().until(() ->
+                ports(String.valueOf(client.call("CLUSTER", subcommand))).equals(expected));
     }
 
     /// Reads keys until a reply has some words.
@@ -100,7 +101,11 @@ class TlsClusterTest {
     private static String awaitReply(RespClient client, String words) throws Exception {
         var replies = new StringBuilder();
         var key = new AtomicInteger();
-        await().until(() -> replies.append(client.ask("GET", "k" + key.getAndIncrement())).append('\n').toString(), all -> all.contains(words));
+        await().until(
+                        () -> replies.append(client.ask("GET", "k" + key.getAndIncrement()))
+                                .append('\n')
+                                .toString(),
+                        all -> all.contains(words));
         return replies.toString();
     }
 }
