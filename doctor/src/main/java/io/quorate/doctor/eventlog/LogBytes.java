@@ -69,7 +69,7 @@ final class LogBytes {
     }
 
     /// A stream that is read in blocks.
-    private abstract static class Blocks extends InputStream {
+    abstract static class Blocks extends InputStream {
         final InputStream source;
 
         Blocks(InputStream source) {
