@@ -54,6 +54,9 @@
     <quorate.tags/>
     <quorate.spark.tags/>
     <quorate.module.tags>${quorate.tags}</quorate.module.tags>
+    <!-- The time-out of a test without @Timeout, and of its set-up. It is for tests that hang, so it has to hold on a
+         busy machine with two cores. -->
+    <quorate.timeout>20m</quorate.timeout>
     <!-- The jars of earlier releases. -->
     <quorate.released>${maven.multiModuleProjectDirectory}/cli/src/test/resources/released</quorate.released>
     <!-- The second level of tests turns the check of the API on. -->
@@ -63,6 +66,7 @@
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
+    <awaitility.version>4.3.0</awaitility.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <!-- 2.51 and 2.52 depend on org.safere:safere, which could not be resolved. -->
     <commons-math.version>3.6.1</commons-math.version>
@@ -304,6 +308,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <version>${awaitility.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
       <version>${archunit.version}</version>
@@ -471,6 +481,9 @@
             <quorate.spread>true</quorate.spread>
             <!-- For NoBugs, which fails a test if one of its nodes has written to QUORATE_BUG_FILE. -->
             <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+            <junit.jupiter.execution.timeout.default>${quorate.timeout}</junit.jupiter.execution.timeout.default>
+            <junit.jupiter.execution.timeout.mode>disabled_on_debug</junit.jupiter.execution.timeout.mode>
+            <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
           </systemPropertyVariables>
           <environmentVariables>
             <QUORATE_BUG_FILE>${project.build.directory}/node-bugs.log</QUORATE_BUG_FILE>
@@ -535,6 +548,20 @@
   </build>
 
   <profiles>
+    <!-- In a soak group, one test may take hours. -->
+    <profile>
+      <id>soak</id>
+      <activation>
+        <property>
+          <name>quorate.soak</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <quorate.timeout>24h</quorate.timeout>
+      </properties>
+    </profile>
+
     <!-- The four modules of the core. -->
     <profile>
       <id>pure</id>

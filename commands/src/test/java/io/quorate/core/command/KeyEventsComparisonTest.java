@@ -1,8 +1,8 @@
 package io.quorate.core.command;
 
+import static io.quorate.core.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.core.store.KeyEvents;
 import java.io.IOException;
@@ -36,7 +36,6 @@ class KeyEventsComparisonTest {
 
     @Test
     void commandsCauseTheEventsOfRedis(@TempDir Path folder) throws IOException {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         long first = ComparisonSeed.FIRST;
         try (RedisServer redis = RedisServer.start(
                         folder, "--proto-max-bulk-len", "" + VALUE_BYTES_MAX, "--notify-keyspace-events", "EAn");
@@ -109,10 +108,9 @@ class KeyEventsComparisonTest {
     /// Redis's sweep deletes the fields; here the next command does.
     @Test
     void fieldsThatExpireCauseTheEventsOfRedis(@TempDir Path folder) throws IOException {
-        assumeTrue(RedisServer.isInstalled(), "there is no redis-server to compare with");
         try (RedisServer redis = RedisServer.start(folder, "--notify-keyspace-events", "EAn");
                 var subscriber = new RespConnection(redis.port())) {
-            assumeTrue(redis.version().isFollowed(), "fields expire since Redis 7.4");
+            redis.requireFollowedVersion();
             subscriber.run("PSUBSCRIBE", PREFIX + "*");
             var ours = new CommandRunner(CommandRunner.Where.STORE, VALUE_BYTES_MAX);
             List<String> here = new ArrayList<>();
@@ -124,7 +122,7 @@ class KeyEventsComparisonTest {
                 ours.run(Transcript.arguments(line));
                 ours.advance(2);
                 Reply count = ours.run(Transcript.arguments("HLEN h"));
-                while (!redis.run("HLEN", "h").equals(count)) Thread.onSpinWait();
+                await().until(() -> redis.run("HLEN", "h").equals(count));
                 redis.run("PUBLISH", MARK, "");
                 there.addAll(eventsUntilMark(subscriber));
             }

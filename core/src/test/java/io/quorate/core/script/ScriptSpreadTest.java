@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Libraries of functions reach a node that has missed their change.
+/// Libraries of functions that the log does not have yet reach a node that asks for them.
 class ScriptSpreadTest {
     private static final NodeId A = new NodeId(1);
     private static final NodeId B = new NodeId(2);
@@ -44,13 +44,6 @@ class ScriptSpreadTest {
         network.heal();
         assertThat(ofB.version()).isZero();
         return spread;
-    }
-
-    @Test
-    void aNodeThatWasCutOffGetsTheLibrariesUnasked() {
-        second();
-        network.run(Duration.ofSeconds(2));
-        assertThat(ofB.dump()).isEqualTo(ofA.dump());
     }
 
     @Test
