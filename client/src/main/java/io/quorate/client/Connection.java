@@ -35,7 +35,7 @@ final class Connection {
     }
 
     /// Commands that Redis lacks.
-    private static final List<String> NEWER = List.of("once", "fenced", "session");
+    private static final List<String> NOT_IN_REDIS = List.of("once", "fenced", "session");
 
     private static final Request SESSION = Request.of("SESSION");
 
@@ -47,7 +47,7 @@ final class Connection {
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
 
-    /// The server's description of each of [#NEWER], or nil; null until the server was asked.
+    /// The server's description of each of [#NOT_IN_REDIS], or nil; null until the server was asked.
     private volatile @Nullable List<Reply> newer;
 
     private @Nullable Session session;
@@ -206,26 +206,27 @@ final class Connection {
         return reply;
     }
 
-    /// True if the server has one of the [#NEWER] commands. The first call asks it.
+    /// True if the server has one of the [#NOT_IN_REDIS] commands. The first call asks it.
     ///
     /// @throws QuorateException as [#ask] does
     boolean knows(String command, Duration patience) {
         List<Reply> known = newer;
         if (known == null) {
             List<String> arguments = new ArrayList<>(List.of("INFO"));
-            arguments.addAll(NEWER);
+            arguments.addAll(NOT_IN_REDIS);
             Reply reply = ask(Request.of("COMMAND", arguments), patience);
             if (reply.error().isEmpty()) known = reply.list();
             else if (reply.error().get().startsWith("NOPERM")) known = probe(patience);
-            else known = Collections.nCopies(NEWER.size(), Reply.NIL);
+            else known = Collections.nCopies(NOT_IN_REDIS.size(), Reply.NIL);
             newer = known;
         }
-        return !known.get(NEWER.indexOf(command)).isNil();
+        return !known.get(NOT_IN_REDIS.indexOf(command)).isNil();
     }
 
-    /// Finds the [#NEWER] commands for a user who may not ask `COMMAND`. Without arguments none of them does anything.
+    /// Finds the [#NOT_IN_REDIS] commands for a user who may not ask `COMMAND`. Without arguments none of them does
+    /// anything.
     private List<Reply> probe(Duration patience) {
-        return dispatch(NEWER.stream().map(name -> Request.of(name)).toList()).stream()
+        return dispatch(NOT_IN_REDIS.stream().map(name -> Request.of(name)).toList()).stream()
                 .map(reply -> served(await(reply, patience)))
                 .map(reply -> reply.error().orElse("").startsWith("ERR unknown command") ? Reply.NIL : reply)
                 .toList();

@@ -253,7 +253,7 @@ public final class DataFolder implements AutoCloseable {
     /// @throws UnusableStoreException if the files of a shard that the node needs are missing
     public void requireShards() throws IOException, UnusableStoreException {
         List<Path> parts = new ArrayList<>();
-        if (requireKnownFormat() >= SHARDS_VERSION) parts.add(folder.resolve(SHARD_COUNT));
+        if (recovering().isEmpty() && requireKnownFormat() >= SHARDS_VERSION) parts.add(folder.resolve(SHARD_COUNT));
         for (int shard = shardCount() - 1; shard > 0; shard--)
             parts.addAll(List.of(log(shard), rows(shard), rows(shard).resolve(SHARD_MARK)));
         for (Path part : parts) {

@@ -123,7 +123,7 @@ public final class Rejoining {
         Path aside = Files.createDirectories(folder.resolve(Files.readString(folder.resolve(DAMAGED))));
         Files.copy(folder.resolve("FORMAT"), aside.resolve("FORMAT"), StandardCopyOption.REPLACE_EXISTING);
         int shardCount = DataFolder.shardCount(folder);
-        if (shardCount > 1) Files.writeString(aside.resolve(DataFolder.SHARD_COUNT), shardCount + "\n");
+        Files.writeString(aside.resolve(DataFolder.SHARD_COUNT), shardCount + "\n");
         for (String name : DATA) {
             if (Files.exists(folder.resolve(name)) && Files.notExists(aside.resolve(name)))
                 Files.move(folder.resolve(name), aside.resolve(name));

@@ -78,6 +78,7 @@ class RejoiningTest {
         assertThat(folder.rows(1).toFile().list()).containsExactly("SHARD");
         try (DataFolder former = DataFolder.open(aside)) {
             former.requireShards();
+            former.requireShards();
             assertThat(former.shardCount()).isEqualTo(2);
             assertThat(former.rows(1).resolve("2.sst")).hasContent("more rows");
         }

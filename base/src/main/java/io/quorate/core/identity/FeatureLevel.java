@@ -2,7 +2,7 @@ package io.quorate.core.identity;
 
 /// The version of everything that nodes send each other and decide together. Each release has one number.
 ///
-/// A node names its level when it introduces itself, and the metadata have the level of the cluster. Only
+/// A node names its level when it introduces itself, and the metadata have the level of the cluster.
 /// `quorate upgrade finish` raises a cluster from [#PREVIOUS] to [#CURRENT]. Until then nothing may reach a node that
 /// the last release cannot read. See docs/internals/versions.md.
 public final class FeatureLevel {

@@ -112,6 +112,11 @@ public final class NodeServices {
         spread.catchUp(() -> then.accept(libraries.save()));
     }
 
+    /// See [Libraries#needImport].
+    public boolean importsLibraries() {
+        return libraries.needImport();
+    }
+
     public ScriptCache scriptCache() {
         return cache;
     }

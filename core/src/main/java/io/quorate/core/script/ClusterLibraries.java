@@ -40,8 +40,13 @@ final class ClusterLibraries {
     void follow(LibraryList list) {
         known = list;
         libraries.follow(list);
+        look();
+    }
+
+    /// Saves the libraries of this node, and adds them to the log if they are ahead of it.
+    void look() {
         saveSoon();
-        if (isAdding || !isAhead(list)) return;
+        if (isAdding || !isAhead(known)) return;
         isAdding = true;
         // After a restart the log is only behind: the plan, which is made from current metadata, then changes nothing.
         env.schedule(
@@ -50,7 +55,7 @@ final class ClusterLibraries {
                         _ -> Reply.OK,
                         _ -> env.schedule(RETRY_NANOS, () -> {
                             isAdding = false;
-                            follow(known);
+                            look();
                         })));
     }
 

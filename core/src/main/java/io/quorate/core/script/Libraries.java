@@ -119,6 +119,11 @@ public final class Libraries {
         return followed.isUsed();
     }
 
+    /// True if this node has libraries from a file, and the log of its cluster has none yet.
+    public boolean needImport() {
+        return version > 0 && !areInLog();
+    }
+
     // ---- Changes at this node ----
 
     /// Changes the libraries of this node, and writes them to its disk.

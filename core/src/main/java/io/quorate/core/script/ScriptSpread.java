@@ -359,11 +359,15 @@ public final class ScriptSpread implements PeerService {
                 long number = message.getVarint();
                 long version = message.getVarint();
                 libraries.get().take(version, message.getBytes(message.remaining()));
+                if (clusterLibraries != null) clusterLibraries.look();
                 take(from, number);
             }
             case VERSION -> {
                 long number = message.getVarint();
-                if (message.getVarint() < libraries.get().version()) sendLibraries(from);
+                long its = message.getVarint();
+                long own = libraries.get().version();
+                if (its < own) sendLibraries(from);
+                else if (its > own && !libraries.get().areInLog()) send(from, VERSION, 0, sink -> sink.putVarint(own));
                 take(from, number);
             }
             case WANTED -> {

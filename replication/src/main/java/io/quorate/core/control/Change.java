@@ -341,8 +341,7 @@ public sealed interface Change {
     /// Raises the number of shards to one that all nodes run: see [Shards].
     record ShardsRaised(int count) implements Change {}
 
-    /// Raises the cluster to a feature level that all its nodes know. From now on changes may need that level, and
-    /// older programs are refused.
+    /// Raises the cluster to a feature level that all its nodes know. Older programs are then refused.
     record Raised(int level) implements Change {
         /// Ends an upgrade.
         public static final Raised TO_CURRENT = new Raised(FeatureLevel.CURRENT);

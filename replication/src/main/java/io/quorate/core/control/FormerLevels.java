@@ -16,6 +16,9 @@ final class FormerLevels {
 
     static final int SHARDS = 9;
 
+    /// Tables have `max-bytes` and `evict`.
+    static final int CAPACITY = 10;
+
     /// The order of pipelines is a setting.
     static final int ONE_REDIS = 12;
 

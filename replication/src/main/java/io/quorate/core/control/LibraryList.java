@@ -142,7 +142,7 @@ public record LibraryList(long version, SortedMap<String, Code> byName, SortedMa
             to.putVarint(wish.getKey());
             to.putLong(wish.getValue());
         });
-        if (upload.pieces().isEmpty()) return; // always so below the level of pieces
+        if (upload.pieces().isEmpty()) return;
         sink.putLong(upload.wish());
         Fields.put(sink, upload.pieces(), (piece, to) -> to.putSized(piece.bytes()));
     }

@@ -9,6 +9,7 @@ import io.quorate.core.identity.ShardId;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.table.Capacity;
 import io.quorate.core.table.Feeds;
 import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.PlacementClass;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Everything that a cluster has decided about itself: its members, its tables, its users, its libraries of functions,
 /// and the replicas and leader of each partition.
@@ -76,7 +78,7 @@ public record Metadata(
         return index > 0 && level < FeatureLevel.PREVIOUS;
     }
 
-    /// True if the last release is refused: the cluster was formed by this one, or its upgrade is finished.
+    /// True if the last release is refused: this one has formed the cluster, or raised it to its own level.
     public boolean isCurrent() {
         return level >= FeatureLevel.CURRENT;
     }
@@ -345,6 +347,9 @@ public record Metadata(
         int known = founders.level() >= FormerLevels.TRANSACTIONS
                 ? Math.min(founders.level(), FormerLevels.SHARDS)
                 : Math.min(founders.level(), FormerLevels.LIBRARIES);
+        if (Stream.concat(Stream.of(formed.table()), formed.others().stream())
+                .anyMatch(table -> !table.capacity().equals(Capacity.UNBOUNDED)))
+            known = Math.max(known, FormerLevels.CAPACITY);
         if (founders.level() >= FormerLevels.ONE_REDIS) {
             known = Math.min(founders.level(), FeatureLevel.CURRENT);
             founders = founders.ordering(PipelineOrder.CONNECTION);

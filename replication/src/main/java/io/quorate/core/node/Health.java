@@ -224,7 +224,8 @@ public final class Health {
     /// As above, for a node that would give up a copy of its folder on this one's word. A new process counts every node
     /// as alive, so this needs proof: current metadata, and the heartbeats of the other nodes.
     public boolean canRebuild(NodeId node) {
-        return system.hasAllUntil(env.monotonicNanos() - METADATA_AGE_NANOS_MAX)
+        return !system.metadata().isOutdated()
+                && system.hasAllUntil(env.monotonicNanos() - METADATA_AGE_NANOS_MAX)
                 && canDoWithout(
                         node,
                         other -> other.equals(self)

@@ -123,6 +123,7 @@ public final class ClusterNode implements PeerListener, Membership {
 
     private @Nullable Runnable whenServing;
     private volatile boolean isOutdated;
+    private final NodeServices services;
     private final long beganNanos;
     private boolean isRemoved;
     private volatile boolean isInMajority;
@@ -161,6 +162,7 @@ public final class ClusterNode implements PeerListener, Membership {
                         parts.shards()::countConnection),
                 terms.services(),
                 new PartitionEvents());
+        services = terms.services();
         node = runtime.node();
         clockWatch = new ClockWatch(node, runtime::nameOf, terms.clockSkewMax(), env.monotonicNanos());
         healthWatch = new HealthWatch(self(), node, env.monotonicNanos());
@@ -425,6 +427,7 @@ public final class ClusterNode implements PeerListener, Membership {
         if (isFirst()) follow(metadata);
         isOutdated = metadata.isOutdated();
         if (isOutdated
+                || services.importsLibraries()
                 || !isLed(metadata)
                 || !node.isInUse()
                 || usedCount > parts.shards().count()) return;

@@ -54,7 +54,7 @@ public final class ControlLoop {
     /// A decision looks at every partition, so a cluster in which nothing changes gets fewer.
     private final Lull lull;
 
-    /// @param levels the [FeatureLevel] of the process that runs on a node now
+    /// @param levels the [FeatureLevel] of the process that runs on a node now; 0 if none is connected
     /// @param repairAfterNanos the silence after which a member is dead; 0 for never
     public ControlLoop(
             NodeConfig config,
@@ -161,7 +161,9 @@ public final class ControlLoop {
         return switch (change) {
             case Change.Raised(int level) ->
                 level == FeatureLevel.PREVIOUS || nodes.stream().allMatch(this::runsCurrent);
-            case Change.RaisedByMajority _ -> nodes.stream().allMatch(isSilent.or(this::runsCurrent));
+            case Change.RaisedByMajority _ ->
+                nodes.stream()
+                        .allMatch(node -> runsCurrent(node) || isSilent.test(node) && levels.applyAsInt(node) == 0);
             case Change.Started _, Change.EpochGiven _, Change.Established _ -> true;
             default -> !metadata.isOutdated();
         };

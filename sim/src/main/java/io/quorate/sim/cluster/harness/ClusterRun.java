@@ -416,6 +416,11 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
     }
 
     @Override
+    public int runningLevel(NodeId node) {
+        return fleet.find(node).filter(SimNode::isUp).isPresent() ? level(node) : 0;
+    }
+
+    /// The feature level of the program that is installed on a node.
     public int level(NodeId node) {
         return levels.getOrDefault(node, FeatureLevel.CURRENT);
     }

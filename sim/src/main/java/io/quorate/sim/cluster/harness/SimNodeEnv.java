@@ -64,7 +64,7 @@ public record SimNodeEnv(ProcessId self, Life life, SimClocks clocks, Surroundin
 
     @Override
     public int level(NodeId node) {
-        return around.level(node);
+        return around.runningLevel(node);
     }
 
     @Override

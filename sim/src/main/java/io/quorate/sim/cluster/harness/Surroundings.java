@@ -72,8 +72,8 @@ public interface Surroundings {
         return true;
     }
 
-    /// The feature level of the program that is installed on a node.
-    int level(NodeId node);
+    /// The feature level of the program that runs on a node; 0 while it is down.
+    int runningLevel(NodeId node);
 
     /// Counts a rare event.
     void count(String rare);
