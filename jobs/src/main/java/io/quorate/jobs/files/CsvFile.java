@@ -7,6 +7,7 @@ import io.quorate.jobs.files.CsvRows.Row;
 import io.quorate.jobs.run.Refusal;
 import io.quorate.spark.value.Numerals;
 import io.quorate.spark.value.Texts;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ record CsvFile(
                 standard = with(Quotes.DOUBLED);
             } catch (CsvRows.BrokenQuotes broken) {
                 Optional<Pass> other = attempt(Quotes.BACKSLASH);
-                if (other.isPresent()) return other.get();
+                if (other.isPresent() && hasEscapedQuote()) return other.get();
                 // With other separators, a lost quote is likelier than a file without quoting.
                 return attempt(Quotes.NONE)
                         .filter(pass -> pass.layout().dialect().separator() == '\t')
@@ -78,6 +79,13 @@ record CsvFile(
                         "a backslash may be text, or escape a quote: use --quotes doubled or --quotes backslash");
             }
             return standard;
+        }
+
+        /// The parser also takes a stray `""` at the end of a value for a quote, where backslashes are to escape.
+        private boolean hasEscapedQuote() throws IOException {
+            try (var text = new BufferedReader(file.openText(encoding))) {
+                return text.lines().anyMatch(line -> line.contains("\\\""));
+            }
         }
 
         private Optional<Pass> attempt(Quotes quotes) throws IOException {

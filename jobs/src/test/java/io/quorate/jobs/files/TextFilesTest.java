@@ -103,6 +103,7 @@ class TextFilesTest {
                 arguments("a,b\n1,2\n3\n4,5\n", "f, line 3: has 1 value for 2 columns"),
                 arguments("a,b\n\"x\ny\",2\n3,4\n5,6,7\n", "f, line 5: has 3 values for 2 columns"),
                 arguments("a,b\n1,2\n\"3,4\n5,6\n", "f, line 3: a quoted value is not closed"),
+                arguments("a,b\n1,2\n\"5\"\",1\n", "f, line 3: a quoted value is not closed"),
                 arguments("a;b\nx;1.234\n", "f, line 2: '1.234' may have thousands or a fraction"),
                 arguments("a,b\nx,\"1,234\"\n", "f, line 2: '1,234' may have thousands or a fraction"),
                 arguments("1,2\n3,4\n", "f, line 1: '1' looks like data"),
