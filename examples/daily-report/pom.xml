@@ -39,6 +39,13 @@
       <groupId>io.quorate</groupId>
       <artifactId>quorate-server</artifactId>
       <scope>test</scope>
+      <!-- Spark keeps its own Jackson. -->
+      <exclusions>
+        <exclusion>
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>jackson-core</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- The tutorial reads the report with quorate batch sql. -->
     <dependency>

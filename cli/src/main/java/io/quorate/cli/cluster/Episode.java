@@ -71,8 +71,12 @@ final class Episode {
             if (finding.verdict() != Finding.Verdict.HOLDS) wrong.add(finding.explanation());
         }
         Stream<String[]> deletions = all.stream().flatMap(Workload::keys).map(key -> new String[] {"DEL", key});
-        for (List<String[]> batch :
-                deletions.gather(Gatherers.windowFixed(KEYS_AT_ONCE)).toList()) reader.askAll(batch);
+        try {
+            for (List<String[]> batch :
+                    deletions.gather(Gatherers.windowFixed(KEYS_AT_ONCE)).toList()) reader.askAll(batch);
+        } catch (IOException refused) {
+            // Keys that stay only waste space, and must not hide the verdicts.
+        }
         return wrong;
     }
 }

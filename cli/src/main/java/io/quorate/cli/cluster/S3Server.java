@@ -88,7 +88,12 @@ public final class S3Server implements AutoCloseable {
                     "weed of SeaweedFS does not start; install it from conda-forge, as .ci/install does", missing);
         }
         var server = new S3Server(process.killedAtExit(), address, port);
-        process.awaitReady(server::isReady);
+        try {
+            process.awaitReady(server::isReady);
+        } catch (IOException late) {
+            server.close();
+            throw late;
+        }
         return server;
     }
 

@@ -178,6 +178,7 @@ public final class Session implements AutoCloseable {
                     throw new IOException(
                             next + " has failed for " + patience.toSeconds() + " s: " + failure.getMessage(), failure);
                 LockSupport.parkNanos(RETRY.toNanos());
+                if (Thread.currentThread().isInterrupted()) throw failure;
             }
         }
     }

@@ -164,7 +164,7 @@ public final class ChildProcess {
     /// Sends `kill -9`, and waits until the process has ended.
     public void kill() {
         isToEnd = true;
-        var _ = endsWithin(process.destroyForcibly(), FOREVER);
+        process.destroyForcibly().onExit().join();
         resume();
     }
 
