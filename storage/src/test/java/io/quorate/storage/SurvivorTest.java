@@ -192,11 +192,12 @@ class SurvivorTest {
     void withoutConsentTheNodeStaysInItsCluster() throws Exception {
         Path folder = survivor("asked");
         Standing old = standing(folder);
+        Path format = Files.writeString(folder.resolve("FORMAT"), "quorate data 6\n");
         List<String> said = new ArrayList<>();
         assertThat(Survivor.recover(folder, lines -> !said.addAll(lines))).isEmpty();
+        assertThat(format).hasContent("quorate data 6");
         assertThat(said).anyMatch(line -> line.startsWith("table default: 64 of 64 partitions may lose"));
         assertThat(standing(folder)).isEqualTo(old);
-        assertThat(folder.resolve("FORMAT")).hasContent("quorate data 6");
     }
 
     @Test

@@ -60,7 +60,7 @@ class PeerBridgeTest {
 
         void start(Side other) {
             var addresses = new Addresses(endpoint(), endpoint(), endpoint());
-            var description = new Description("n" + id.value(), addresses.entries(), "", 1);
+            var description = new Description("n" + id.value(), addresses.entries(), "", 1).current();
             var newcomer = new Newcomer(new ProcessId(id, 1), description);
             var state = new Introduction.State.Settled(PeerNode.CLUSTER);
             SortedMap<NodeId, Endpoint> members = new TreeMap<>();

@@ -152,7 +152,7 @@ final class PeerNode implements AutoCloseable, PeerListener {
         id = new NodeId(setup.node);
         String name = setup.name.isEmpty() ? "n" + setup.node : setup.name;
         endpoint = setup.advertised.orElse(new Endpoint("127.0.0.1", network.port()));
-        var description = new Description(name, new Addresses(endpoint, endpoint, endpoint).entries(), "", 1);
+        var description = new Description(name, new Addresses(endpoint, endpoint, endpoint).entries(), "", 1).current();
         self = new Introduction(new Newcomer(new ProcessId(id, setup.start), description), List.of(name), setup.state);
         onLoop(() -> {
             network.start(self, this);

@@ -88,7 +88,8 @@ final class RawPeer implements AutoCloseable {
     private static byte[] helloOf(ProcessId process, int port, boolean hasPassword, Hello.Use use) {
         long node = process.node().value();
         var endpoint = new Endpoint("127.0.0.1", port);
-        var description = new Description("n" + node, new Addresses(endpoint, endpoint, endpoint).entries(), "", 1);
+        var description =
+                new Description("n" + node, new Addresses(endpoint, endpoint, endpoint).entries(), "", 1).current();
         var newcomer = new Newcomer(process, description);
         var introduction = new Introduction(newcomer, List.of(), new Introduction.State.Settled(PeerNode.CLUSTER));
         return new Hello(

@@ -420,7 +420,7 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         return fleet.find(node).filter(SimNode::isUp).isPresent() ? level(node) : 0;
     }
 
-    /// The feature level of the program that is installed on a node.
+    @Override
     public int level(NodeId node) {
         return levels.getOrDefault(node, FeatureLevel.CURRENT);
     }

@@ -72,7 +72,10 @@ public interface Surroundings {
         return true;
     }
 
-    /// The feature level of the program that runs on a node; 0 while it is down.
+    /// The feature level of the program that is installed on a node.
+    int level(NodeId node);
+
+    /// As [#level], but 0 while the node is down.
     int runningLevel(NodeId node);
 
     /// Counts a rare event.

@@ -207,7 +207,7 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
                                 self().node(),
                                 env.around().namesake(self().node()),
                                 self().start(),
-                                env.level(self().node()),
+                                env.around().level(self().node()),
                                 env.around().moveCount()),
                         env.around().region(self().node()))
                 .running(env.around().shardCount());
