@@ -1,5 +1,6 @@
 package io.quorate.cli.node;
 
+import java.util.concurrent.ExecutionException;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
@@ -136,7 +137,7 @@ final class SmallNodes implements AutoCloseable {
                 nodes.assertAlive();
                 nodes.call("FLUSHALL");
                 running = nodes;
-            } catch (IOException | AssertionError failure) {
+            } catch (IOException | ExecutionException | AssertionError failure) {
                 throw new AssertionError(name + "\n" + nodes.outputs(), failure);
             } finally {
                 if (running == null) nodes.close();
