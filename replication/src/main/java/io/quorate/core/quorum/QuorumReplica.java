@@ -187,13 +187,16 @@ public final class QuorumReplica {
         if (isReady) compareWithNext(); // before, the marks of the others are not known
     }
 
-    /// Compares the rows with those of one other replica after the other.
+    /// Compares the rows with those of one other replica after the other. A new replica takes no part: it would get all
+    /// rows at once, whatever the pace of its [Filling] and the room on its disk.
     private void compareWithNext() {
         long now = site.env.monotonicNanos();
-        if (site.env.fillPace().isWaiting()) return;
+        boolean isNew = site.seats().next().contains(site.node())
+                && !site.seats().current().contains(site.node());
+        if (isNew || site.env.fillPace().isWaiting()) return;
         if (comparison != null
                 || now - comparedNanos < site.config.compareTime().toNanos()) return;
-        List<NodeId> others = site.seats().all().stream()
+        List<NodeId> others = site.seats().current().stream()
                 .filter(node -> !node.equals(site.node()) && site.env.isReachable(node))
                 .toList();
         comparedNanos = now;
