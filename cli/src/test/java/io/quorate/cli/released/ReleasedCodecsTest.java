@@ -65,8 +65,9 @@ class ReleasedCodecsTest {
                     byte[] there = encode(old, codec, read);
                     Object back = decode(getClass().getClassLoader(), codec, there);
                     assertThat(back.getClass()).as("%s", sample).isEqualTo(sample.getClass());
-                    // Newer fields follow at the end.
-                    assertThat(here).as("%s", sample).startsWith(there);
+                    // Newer fields follow at the end. The last release has shorter forms for a new cluster.
+                    if (sample instanceof Change.Formed) assertThat(back).isEqualTo(sample);
+                    else assertThat(here).as("%s", sample).startsWith(there);
                 }
             }
         }

@@ -6,7 +6,7 @@
 /// that takes long goes on as a [LongScriptRun]. Each feature has a package below this one, with its own state,
 /// and is listed in [Features]. A cluster's node has a [ClusterShard].
 ///
-/// May use `bulk`, `command`, `command.keyspace`, `commitlog`, `identity`, `leaderless`, `node.host`, `rpc`,
+/// May use `bulk`, `command`, `command.keyspace`, `commitlog`, `leaderless`, `node.host`, `rpc`,
 /// `rule`, `shard.*`, `store`, `table`, `time`, `txn`.
 ///
 /// Holds: a reply leaves only when everything that its request has written and seen is as durable as asked;

@@ -3,7 +3,7 @@
 ///
 /// Holds: a request takes effect after the earlier ones of its connection, as far as `pipeline-order` promises that.
 ///
-/// May use `command`, `control`, `identity`, `rule`, `shard.env`, `shard.multi`, `shard.partition`, `shard.request`,
+/// May use `command`, `control`, `rule`, `shard.env`, `shard.multi`, `shard.partition`, `shard.request`,
 /// `store`, `table`.
 @NullMarked
 package io.quorate.core.shard.order;

@@ -1,7 +1,7 @@
 /// Requests that take several turns: [Pieces], and the keys that such requests over several partitions keep:
 /// [Reservations].
 ///
-/// May use `command`, `identity`, `rule`, `shard.env`, `shard.multi`, `shard.partition`, `shard.request`, `store`.
+/// May use `command`, `rule`, `shard.env`, `shard.multi`, `shard.partition`, `shard.request`, `store`.
 @NullMarked
 package io.quorate.core.shard.pieces;
 

@@ -1,6 +1,6 @@
 /// `RANGE`: reads the keys of a range table in order. Begin at [RangeCommands].
 ///
-/// May use `bulk`, `command`, `command.scatter`, `control`, `identity`, `partition`, `shard.partition`,
+/// May use `bulk`, `command`, `command.scatter`, `control`, `partition`, `shard.partition`,
 /// `shard.request`, `shard.session`, `shard.slots`, `store`,
 /// `table`.
 @NullMarked
