@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /// The disk for the states of a node's partitions, beside its commit log; it takes the place of a store. Changes take
 /// effect in the order of the calls, each completely or not at all. A change that has taken effect survives everything
@@ -81,15 +79,6 @@ public final class SimStateDisk {
 
     public Optional<Receipt> receipt(int partition) {
         return Optional.ofNullable(receipts.get(partition));
-    }
-
-    /// The partitions with a state, or with part of a snapshot.
-    public SortedSet<Integer> partitions() {
-        SortedSet<Integer> held = new TreeSet<>(receipts.keySet());
-        states.forEach((partition, kept) -> {
-            if (!kept.equals(Kept.NOTHING)) held.add(partition);
-        });
-        return held;
     }
 
     public long flushedLsn() {

@@ -29,7 +29,7 @@ import io.quorate.sim.cluster.commands.NearCaches;
 import io.quorate.sim.cluster.commands.QueueWorkers;
 import io.quorate.sim.cluster.fault.Ailments;
 import io.quorate.sim.cluster.fault.ClockFaults;
-import io.quorate.sim.cluster.fault.MembershipChanges;
+import io.quorate.sim.cluster.fault.Operator;
 import io.quorate.sim.cluster.fault.StoreFaults;
 import io.quorate.sim.cluster.feed.FeedWorkload;
 import io.quorate.sim.cluster.harness.ClusterRun;
@@ -108,9 +108,9 @@ public final class AllSimulation {
             LeaderlessWorkload.READ + "LWW",
             LeaderlessWorkload.READ + "SIBLINGS",
             LibraryWorkload.CHANGED,
-            MembershipChanges.REMOVED,
             MoreShards.RAISED,
             NewAddresses.MOVED,
+            Operator.REMOVED,
             QuotaWorkload.REFUSED,
             RegionWorkload.CUT,
             RegionWorkload.FOLLOWED,
@@ -295,7 +295,12 @@ public final class AllSimulation {
         }
         // Faults beside those of the Nemesis.
         boolean hasOperator = !hasAilments && !chance.oneIn(3) && !keepsNodes;
-        if (hasOperator) cluster.with(new MembershipChanges(run, cluster, rules, losesFolders));
+        if (hasOperator) {
+            var operator = new Operator(run, cluster, rules, losesFolders);
+            // Lower seeds are recorded for the rules that they catch, and keep their traces.
+            if (seed % 3 == 0 && seed > 1_000) operator.changeWeights();
+            cluster.with(operator);
+        }
         if (hasRegions) cluster.with(new RegionWorkload(run, !hasAilments && !hasOperator));
         if (Math.floorMod(seed, 5) == 4) cluster.with(new FloodWorkload(run, rules));
         if (chance.oneIn(3)) cluster.with(new StoreFaults(run));

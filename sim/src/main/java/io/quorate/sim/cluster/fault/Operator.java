@@ -10,9 +10,11 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.admin.MemberRequests;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.control.ControlPlaneView;
-import io.quorate.sim.cluster.control.GovernedProcess;
 import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.harness.SimNode;
+import io.quorate.sim.cluster.node.NodeCluster;
+import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Chance;
 import java.util.List;
 import java.util.Map;
@@ -20,20 +22,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 
 /// The person who runs the cluster: adds and removes nodes, replaces a node that runs or that lost its folder, and sets
-/// clocks. All this happens at any time, but never takes a majority of the disks of a replica set.
-public final class Operator<P extends GovernedProcess> {
+/// clocks. All this happens at any time, but never takes a majority of the disks of a replica set. A
+/// node that is removed stops, as in production.
+public final class Operator implements ClusterWorkload {
+    public static final String REMOVED = "a removed node stops";
 
     private static final long LOOK_NANOS = 500_000_000;
     private static final int NODES_MAX = 7;
     /// Fewer members could not hold three replicas.
     private static final int MEMBERS_MIN = 3;
 
-    private final ClusterRun<P> run;
-    private final ControlPlaneView<P> view;
-    private final Supplier<NodeId> newNodes;
+    private final ClusterRun<NodeProcess> run;
+    private final ControlPlaneView<NodeProcess> view;
+    private final NodeCluster cluster;
     private final Rules rules;
     private final boolean losesFolders;
     private final Chance chance;
@@ -46,32 +49,38 @@ public final class Operator<P extends GovernedProcess> {
     /// New nodes, by the node that each is to replace.
     private final Map<NodeId, NodeId> successors = new TreeMap<>();
 
-    /// @param newNodes starts a node with an empty folder
     /// @param losesFolders false if tables with fewer than three copies may be created
-    public Operator(
-            ClusterRun<P> run, ControlPlaneView<P> view, Supplier<NodeId> newNodes, Rules rules, boolean losesFolders) {
+    public Operator(ClusterRun<NodeProcess> run, NodeCluster cluster, Rules rules, boolean losesFolders) {
         this.run = run;
-        this.view = view;
-        this.newNodes = newNodes;
+        this.cluster = cluster;
+        view = new ControlPlaneView<>(run.fleet());
         this.rules = rules;
         this.losesFolders = losesFolders;
         chance = run.chance().split();
         whim = (int) chance.between(6, 60);
+        cluster.goneIf(this::isGone);
     }
 
+    @Override
     public void begin() {
         run.after(LOOK_NANOS, this::look);
+        stopRemoved();
     }
 
     /// True if a node never starts again.
-    public boolean isGone(SimNode<P> node) {
+    private boolean isGone(SimNode<NodeProcess> node) {
         return gone.contains(node.id());
     }
 
-    /// Switches a node off for good.
-    void switchOff(SimNode<P> node) {
-        gone.add(node.id());
-        node.kill();
+    private void stopRemoved() {
+        for (SimNode<NodeProcess> node : List.copyOf(run.fleet().nodes())) {
+            if (!is(view.newest(), node.id(), Member.State.REMOVED)) continue;
+            run.count(REMOVED);
+            gone.add(node.id());
+            node.kill();
+            run.fleet().remove(node);
+        }
+        run.after(LOOK_NANOS, this::stopRemoved);
     }
 
     private long nodeCount() {
@@ -113,7 +122,7 @@ public final class Operator<P extends GovernedProcess> {
     }
 
     /// Has the operator also change weights, and make nodes front ends.
-    void changeWeights() {
+    public void changeWeights() {
         changesWeights = true;
     }
 
@@ -141,17 +150,17 @@ public final class Operator<P extends GovernedProcess> {
             leaving.add(member);
             return;
         }
-        NodeId added = newNodes.get();
+        NodeId added = cluster.join();
         if (!hasRoom || chance.oneIn(2)) successors.put(member, added);
     }
 
     private void act(Metadata metadata) {
-        SimNode<P> node = chance.oneOf(run.fleet().nodes());
+        SimNode<NodeProcess> node = chance.oneOf(run.fleet().nodes());
         switch (chance.below(7)) {
             case 0 -> {
                 if (nodeCount() >= NODES_MAX) return;
                 run.count("a node with an empty folder joins");
-                NodeId _ = newNodes.get();
+                NodeId _ = cluster.join();
             }
             case 1 -> {
                 if (!isSpare(metadata, node) || !leaving.isEmpty()) return;
@@ -167,7 +176,7 @@ public final class Operator<P extends GovernedProcess> {
                 run.count("the folder of a node is lost");
                 run.loseFolder(node);
                 gone.add(node.id());
-                NodeId added = newNodes.get();
+                NodeId added = cluster.join();
                 if (chance.oneIn(2)) successors.put(node.id(), added);
             }
             case 4, 5 -> {
@@ -175,7 +184,7 @@ public final class Operator<P extends GovernedProcess> {
                 if (!isFree || successors.containsKey(node.id())) return;
                 if (nodeCount() >= NODES_MAX) return;
                 run.count("a node that runs is replaced");
-                successors.put(node.id(), newNodes.get());
+                successors.put(node.id(), cluster.join());
             }
             default -> {
                 run.count("a wall clock jumps");
@@ -189,7 +198,7 @@ public final class Operator<P extends GovernedProcess> {
     }
 
     /// True if a node is a member, and enough others are.
-    private boolean isSpare(Metadata metadata, SimNode<P> node) {
+    private boolean isSpare(Metadata metadata, SimNode<NodeProcess> node) {
         return is(metadata, node.id(), Member.State.MEMBER)
                 && metadata.members().takingPart().size() > MEMBERS_MIN;
     }

@@ -1,6 +1,7 @@
 package io.quorate.sim.cluster.harness;
 
 import io.quorate.core.commitlog.CommitLogConfig;
+import io.quorate.core.control.Addresses;
 import io.quorate.core.control.Change;
 import io.quorate.core.control.ControllerConfig;
 import io.quorate.core.control.Description;
@@ -112,8 +113,17 @@ public final class Draws {
     /// As above, under the name of another node.
     public static Newcomer newcomer(NodeId id, NodeId namesake, long start, int level, int moveCount) {
         var description = Description.ofThisProgram(
-                namesake.toString(), SimArrival.addresses(id, moveCount), "zone" + id.value() % 3, 1);
+                namesake.toString(), addresses(id, moveCount), "zone" + id.value() % 3, 1);
         return new Newcomer(new ProcessId(id, start), description.at(level));
+    }
+
+    /// @param moveCount how often all nodes have been given new addresses
+    private static Addresses addresses(NodeId node, int moveCount) {
+        String host = "10.0.0." + node.value();
+        return new Addresses(
+                new Addresses.Endpoint(host, 7000 + moveCount),
+                new Addresses.Endpoint(host, 6379),
+                new Addresses.Endpoint(host, 6380));
     }
 
     /// The same node in a region; the empty name stands for none.

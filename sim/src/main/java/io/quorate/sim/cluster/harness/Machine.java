@@ -72,11 +72,6 @@ public record Machine(List<Drive> drives, SimStateDisk states, SimFiles files, S
         return Math.max(states.flushedLsn(), Recycling.notedLsn(drive(shard).store()));
     }
 
-    /// As [#notedLsn(int)], of the first shard.
-    public long notedLsn() {
-        return notedLsn(ShardId.FIRST);
-    }
-
     /// Reads a shard's commit log, as each process does when it starts.
     ///
     /// @param rules rules in force for recovery

@@ -96,9 +96,9 @@ public final class SimNode<P extends SimProcess> {
         return process != null;
     }
 
-    /// The running process; empty if the node is down, or belongs to no cluster yet.
+    /// The running process; empty if the node is down.
     public Optional<P> process() {
-        return Optional.ofNullable(process).filter(SimProcess::takesPart);
+        return Optional.ofNullable(process);
     }
 
     /// Delivers a frame to the running process.

@@ -17,11 +17,6 @@ public interface SimProcess {
         return env().life();
     }
 
-    /// True if the node belongs to a cluster. Until then it serves nobody.
-    default boolean takesPart() {
-        return true;
-    }
-
     /// The machine of another node has said that a process is gone.
     default void ended(ProcessId process) {}
 

@@ -2,7 +2,12 @@ package io.quorate.sim.cluster.log;
 
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.sim.cluster.fault.Operator;
 import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.node.Convergence;
+import io.quorate.sim.cluster.node.NodeCluster;
+import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.transactions.AppendWorkload;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.SeedResult;
 import java.util.Collections;
@@ -18,7 +23,6 @@ public final class ClusterSimulation {
     public static final List<String> RARE_EVENTS = List.of(
             "a bit rots that nobody needs",
             "a clock runs at another speed",
-            "a cluster is formed",
             "a confirmation is asked for after a newer promise",
             "a controller goes while a learner catches up",
             "a controller goes while a replica set is tried",
@@ -26,13 +30,11 @@ public final class ClusterSimulation {
             "a disk is full",
             "a disk is slow",
             "a folder is lost",
-            "a founder learns that its cluster is formed",
             "a hand-over comes to nothing",
             "a kind of message is held back",
             "a leader goes down while a learner catches up",
             "a leader goes down while a replica set is tried",
             "a leader has handed over",
-            "a leader is asked to make way for another replica set",
             "a leader is unseated and does not hear of it",
             "a leader that holds a lease is cut off",
             "a learner returns without its copy",
@@ -138,37 +140,43 @@ public final class ClusterSimulation {
     /// An arbitrary number, which makes this draw independent of the draws inside a run.
     private static final long CONTROLLED = 0x5bd1e995_9e3779b9L;
 
+    /// Short, because whole nodes are slow to simulate, and [InterruptedMoves] goes on after the storm.
+    private static final long CONTROLLED_STORM_NANOS_MIN = 30_000_000_000L;
+
     private ClusterSimulation() {}
 
     /// Runs one seed with every rule in force. The same seed gives the same result.
-    ///
-    /// In half of the seeds the real control plane names the leaders; in the others a [SimAuthority] does, as badly
-    /// as the rules allow.
     public static SeedResult run(long seed) {
-        return run(seed, Rules.ALL, isOneIn(2, seed));
+        return run(seed, Rules.ALL);
     }
 
     /// Runs one seed with one rule switched off.
-    ///
-    /// Here the [SimAuthority] has three quarters of the seeds: a missing rule of the log shows soonest under most
-    /// faults.
     public static SeedResult runWithout(Rule rule, long seed) {
-        return run(seed, Rules.without(rule), isOneIn(4, seed));
+        return run(seed, Rules.without(rule));
     }
 
-    private static boolean isOneIn(int times, long seed) {
-        return new Chance(seed ^ CONTROLLED).oneIn(times);
-    }
-
-    private static SeedResult run(long seed, Rules rules, boolean isControlled) {
-        return isControlled
-                ? new ClusterRun<ControlledProcess>(
-                                seed,
-                                run -> new ControlledCluster(run, run.faults().in(rules)))
-                        .run()
+    /// In a quarter of the seeds the real control plane of whole nodes names the leaders. In the others a
+    /// [SimAuthority] does, as badly as the rules allow: a missing rule of the log shows soonest under most faults.
+    private static SeedResult run(long seed, Rules rules) {
+        return new Chance(seed ^ CONTROLLED).oneIn(4)
+                ? new ClusterRun<NodeProcess>(
+                                seed, run -> controlled(run, run.faults().in(rules)))
+                        .run(CONTROLLED_STORM_NANOS_MIN, 0)
                 : new ClusterRun<ReplicaProcess>(
                                 seed, run -> new Cluster(run, run.faults().in(rules)))
                         .run();
+    }
+
+    /// Whole nodes that fail, join and leave, so that their control plane keeps moving replicas.
+    private static NodeCluster controlled(ClusterRun<NodeProcess> run, Rules rules) {
+        var cluster = new NodeCluster(run, rules);
+        var operator = new Operator(run, cluster, rules, true);
+        return cluster.with(operator)
+                .with(new ControlAudit(run))
+                .with(new Convergence(run))
+                .with(new AppendWorkload(run))
+                .with(new InterruptedMoves(run, operator))
+                .with(new Convergence(run));
     }
 
     private static Map<Rule, String> unitTested() {

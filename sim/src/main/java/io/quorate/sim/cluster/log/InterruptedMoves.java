@@ -3,11 +3,16 @@ package io.quorate.sim.cluster.log;
 import io.quorate.core.control.PartitionState;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.core.log.Position;
 import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.control.Unfinished;
 import io.quorate.sim.cluster.fault.Operator;
 import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.harness.SimNode;
+import io.quorate.sim.cluster.node.Convergence;
+import io.quorate.sim.cluster.node.NodeCluster;
+import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Chance;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,37 +23,40 @@ import java.util.Optional;
 /// In a storm the next fault hides a change that the last fault has stopped: another leader starts that change
 /// again. So replicas are moved once more after the storm, with one fault each time. A move that is stopped for
 /// good stays so, and [Unfinished] finds it.
-final class InterruptedMoves {
+final class InterruptedMoves implements ClusterWorkload {
     private static final int MOVES_MAX = 2;
     /// Longest time until the controller begins a move: it does not trust a new node at once.
     private static final long BEGIN_NANOS_MAX = 30_000_000_000L;
     /// Longest time until a learner has received part of the log.
     private static final long FILL_NANOS_MAX = 1_000_000_000;
+    /// Time between two looks at the changes.
+    private static final long LOOK_NANOS = 20_000_000;
 
-    private final ClusterRun<ControlledProcess> run;
-    private final ControlPlaneView<ControlledProcess> view;
-    private final Operator<ControlledProcess> operator;
-    private final Unfinished<ControlledProcess> unfinished;
+    private final ClusterRun<NodeProcess> run;
+    private final ControlPlaneView<NodeProcess> view;
+    private final Operator operator;
+    private final Unfinished<NodeProcess> unfinished;
     private final Chance chance;
     private final ReturningLearner returning;
     /// Number of changes under way at the last look.
     private int lastCount;
 
-    InterruptedMoves(
-            ClusterRun<ControlledProcess> run,
-            ControlPlaneView<ControlledProcess> view,
-            Operator<ControlledProcess> operator,
-            Unfinished<ControlledProcess> unfinished) {
+    InterruptedMoves(ClusterRun<NodeProcess> run, Operator operator) {
         this.run = run;
-        this.view = view;
         this.operator = operator;
-        this.unfinished = unfinished;
+        view = new ControlPlaneView<>(run.fleet());
+        unfinished = NodeCluster.unfinished(run.fleet());
         chance = run.chance().split();
         returning = new ReturningLearner(run, view);
     }
 
+    @Override
+    public void begin() {
+        look();
+    }
+
     /// Sometimes injects a fault soon after a change has begun, during the storm.
-    void look() {
+    private void look() {
         returning.look();
         int count = changing().size();
         if (run.isOpen() && count > lastCount && chance.oneIn(3)) {
@@ -57,22 +65,22 @@ final class InterruptedMoves {
             });
         }
         lastCount = count;
+        run.after(LOOK_NANOS, this::look);
     }
 
     /// Moves replicas a few times; each move must end before the next one begins.
-    ///
-    /// @param nanosMax longest time that a move may take
-    void run(long nanosMax) {
+    @Override
+    public void check() {
         for (int i = 1 + chance.below(MOVES_MAX); i > 0 && run.isClean(); i--) {
             operator.move();
             if (chance.oneIn(4)) operator.move();
             if (run.await(() -> !changing().isEmpty(), BEGIN_NANOS_MAX)) {
-                if (chance.oneIn(3)) returning.play(chance.oneIn(2));
+                if (chance.oneIn(2)) returning.play(chance.oneIn(2));
                 boolean _ = chance.oneIn(3) || run.await(this::isBeingFilled, FILL_NANOS_MAX);
                 run.runUntil(run.nowNanos() + chance.between(0, chance.oneIn(3) ? 300_000_000 : 30_000_000));
                 strike(chance.oneOf(victims()));
             }
-            unfinished.await(run, nanosMax);
+            unfinished.await(run, Convergence.REST_NANOS_MAX);
         }
     }
 
@@ -86,15 +94,13 @@ final class InterruptedMoves {
 
     /// True if a learner has part of the log.
     private boolean isBeingFilled() {
-        List<Boolean> filled = new ArrayList<>();
+        List<Position> ends = new ArrayList<>();
         view.newest()
                 .placements()
                 .forEach((id, state) -> state.learner()
-                        .flatMap(run.fleet()::process)
-                        .map(process -> process.node().replicas().replica(id.code()))
-                        .filter(hosted -> hosted.replica().log().end().offset() > 0)
-                        .ifPresent(_ -> filled.add(true)));
-        return !filled.isEmpty();
+                        .flatMap(learner -> returning.end(learner, id))
+                        .ifPresent(ends::add));
+        return ends.stream().anyMatch(end -> end.offset() > 0);
     }
 
     /// The nodes that a change depends on. A learner is listed several times, to be drawn more often.
@@ -110,9 +116,9 @@ final class InterruptedMoves {
     }
 
     private void strike(NodeId victim) {
-        Optional<SimNode<ControlledProcess>> found = run.fleet().find(victim).filter(SimNode::isUp);
+        Optional<SimNode<NodeProcess>> found = run.fleet().find(victim).filter(SimNode::isUp);
         if (found.isEmpty()) return;
-        SimNode<ControlledProcess> node = found.get();
+        SimNode<NodeProcess> node = found.get();
         long nanos = chance.between(1_000_000, chance.oneIn(4) ? 3_000_000_000L : 600_000_000);
         switch (chance.below(6)) {
             case 0 -> {

@@ -359,10 +359,7 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
     public void handOver(NodeId successor) {
         if (!interim.handOver(successor, surroundings.nowNanos())) return;
         progressed.run();
-        surroundings.count(
-                successor.equals(self.node())
-                        ? "a leader is asked to make way for another replica set"
-                        : "a leader is asked to hand over");
+        surroundings.count("a leader is asked to hand over");
     }
 
     @Override

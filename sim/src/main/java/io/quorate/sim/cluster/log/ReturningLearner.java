@@ -6,10 +6,12 @@ import io.quorate.core.control.PartitionState;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Message;
 import io.quorate.core.log.Position;
+import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.rule.Fault;
 import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.SimNetwork;
+import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.fault.WireMessage;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +31,8 @@ final class ReturningLearner {
     /// Time in which a leader reports a learner, and the controller promotes it.
     private static final long PROMOTION_NANOS = 1_500_000_000;
 
-    private final ClusterRun<ControlledProcess> run;
-    private final ControlPlaneView<ControlledProcess> view;
+    private final ClusterRun<NodeProcess> run;
+    private final ControlPlaneView<NodeProcess> view;
     private final SimNetwork network;
 
     /// The partitions at the last look.
@@ -38,7 +40,7 @@ final class ReturningLearner {
 
     private long lastIndex;
 
-    ReturningLearner(ClusterRun<ControlledProcess> run, ControlPlaneView<ControlledProcess> view) {
+    ReturningLearner(ClusterRun<NodeProcess> run, ControlPlaneView<NodeProcess> view) {
         this.run = run;
         this.view = view;
         network = run.fleet().network();
@@ -121,11 +123,11 @@ final class ReturningLearner {
     }
 
     /// The end of a node's log; empty if the node is down.
-    private Optional<Position> end(NodeId node, PartitionId id) {
+    Optional<Position> end(NodeId node, PartitionId id) {
         return run.fleet()
                 .process(node)
-                .map(process -> process.find(id.number())
-                        .map(copy -> copy.replica().log().end())
-                        .orElse(Position.START));
+                .map(process -> process.copyOf(id.code()) instanceof HostedReplica copy
+                        ? copy.replica().log().end()
+                        : Position.START);
     }
 }
