@@ -47,7 +47,7 @@ public final class Cluster implements ClusterRun.Scenario<ReplicaProcess> {
     /// Number of partitions whose epochs the authority hands out; they come first.
     private final int handedOutCount;
     private final int partitionCount;
-    private final RegisterClients<ReplicaProcess> clients;
+    private final RegisterClients clients;
     private final LeaseTerms leaseTerms;
 
     public Cluster(ClusterRun<ReplicaProcess> run, Rules rules) {
@@ -68,7 +68,7 @@ public final class Cluster implements ClusterRun.Scenario<ReplicaProcess> {
                 : new LeaseTerms(chance.between(50_000_000, 500_000_000), driftPpmMax);
         for (NodeId id : everybody) fleet.add(node(id, driftPpmMax, vote.map(of -> of.voting(everybody))));
         authority = new SimAuthority<>(run, handedOutCount, replicaCount);
-        clients = new RegisterClients<>(run, partitionCount);
+        clients = new RegisterClients(run, partitionCount);
     }
 
     private SimNode<ReplicaProcess> node(NodeId id, int driftPpmMax, Optional<Voting> voting) {
@@ -87,8 +87,7 @@ public final class Cluster implements ClusterRun.Scenario<ReplicaProcess> {
                 id,
                 run.time(),
                 () -> run.newMachine(its, Rules.ALL, clocks),
-                new RegisterProgram<>(
-                        (self, life, machine) -> new ReplicaProcess(self, life, machine, settings, run), run, _ -> {}));
+                new RegisterProgram(settings, run));
     }
 
     // ---- The storm ----
@@ -240,8 +239,8 @@ public final class Cluster implements ClusterRun.Scenario<ReplicaProcess> {
     /// Writes through the new leader, and reads through the deposed one.
     private void writeThenLook(int partition, Dial dial, String key, SimAuthority.Rivals rivals) {
         if (!run.isOpen() || !authority.isServing(partition)) return;
-        ClusterClient<ReplicaProcess> writer = clients.client(0);
-        ClusterClient<ReplicaProcess> reader = clients.client(1);
+        ClusterClient writer = clients.client(0);
+        ClusterClient reader = clients.client(1);
         writer.ask(
                 clients.workload().write(writer.number(), dial, key),
                 rivals.successor(),
@@ -254,7 +253,7 @@ public final class Cluster implements ClusterRun.Scenario<ReplicaProcess> {
         int partition = chance.below(handedOutCount);
         authority.rivals(partition).ifPresent(rivals -> {
             String key = registerKey(partition, Dial.LEASED);
-            ClusterClient<ReplicaProcess> reader = clients.client(1);
+            ClusterClient reader = clients.client(1);
             for (int i = 0; i < 10; i++) {
                 RegisterWorkload.Task look = clients.workload().look(reader.number(), Dial.LEASED, key);
                 run.after(i * 4_000_000L, () -> reader.ask(look, rivals.leader(), () -> {}));
@@ -280,7 +279,7 @@ public final class Cluster implements ClusterRun.Scenario<ReplicaProcess> {
                 run.start(node);
             });
             release.run();
-            ClusterClient<ReplicaProcess> reader = clients.client(1);
+            ClusterClient reader = clients.client(1);
             reader.ask(clients.workload().look(reader.number(), Dial.LEASED, key), rivals.leader(), () -> {});
         });
     }

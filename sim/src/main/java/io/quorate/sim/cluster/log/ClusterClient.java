@@ -9,18 +9,18 @@ import java.util.TreeMap;
 
 /// A client of registers: sends a request to the node that it takes for the leader, waits for the answer or gives up,
 /// and pauses.
-final class ClusterClient<P extends RegisterProcess> {
+final class ClusterClient {
     /// After this time the client gives a request up, with unknown outcome.
     private static final long TIMEOUT_NANOS = 1_500_000_000;
 
     private final int number;
-    private final ClusterRun<P> run;
+    private final ClusterRun<ReplicaProcess> run;
     private final RegisterWorkload workload;
     private final Chance chance;
     private final long meanThinkNanos;
     private final Map<Integer, NodeId> leaders = new TreeMap<>();
 
-    ClusterClient(int number, ClusterRun<P> run, RegisterWorkload workload, long meanThinkNanos, Chance chance) {
+    ClusterClient(int number, ClusterRun<ReplicaProcess> run, RegisterWorkload workload, long meanThinkNanos, Chance chance) {
         this.number = number;
         this.run = run;
         this.workload = workload;

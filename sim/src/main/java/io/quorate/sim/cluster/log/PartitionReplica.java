@@ -379,7 +379,7 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
     }
 
     /// The disk has the state up to an entry.
-    void stored(Position last) {
+    private void stored(Position last) {
         storedOffset = last.offset();
     }
 

@@ -17,20 +17,20 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /// The clients of a cluster with registers, and the checks of its logs and replies.
-final class RegisterClients<P extends RegisterProcess> {
-    private final ClusterRun<P> run;
+final class RegisterClients {
+    private final ClusterRun<ReplicaProcess> run;
     private final Chance chance;
     private final RegisterWorkload workload;
-    private final List<ClusterClient<P>> clients = new ArrayList<>();
+    private final List<ClusterClient> clients = new ArrayList<>();
 
-    RegisterClients(ClusterRun<P> run, int partitionCount) {
+    RegisterClients(ClusterRun<ReplicaProcess> run, int partitionCount) {
         this.run = run;
         chance = run.chance().split();
         workload = new RegisterWorkload(run.time(), chance.split(), partitionCount);
         int clientCount = 4 + chance.below(8);
         long meanThinkNanos = clientCount * 1_000_000_000L / chance.between(20, 35);
         for (int i = 0; i < clientCount; i++) {
-            clients.add(new ClusterClient<>(i, run, workload, meanThinkNanos, chance.split()));
+            clients.add(new ClusterClient(i, run, workload, meanThinkNanos, chance.split()));
         }
     }
 
@@ -38,12 +38,12 @@ final class RegisterClients<P extends RegisterProcess> {
         return workload;
     }
 
-    ClusterClient<P> client(int number) {
+    ClusterClient client(int number) {
         return clients.get(number);
     }
 
     void begin() {
-        for (ClusterClient<P> client : clients) run.after(chance.between(0, 1_000_000_000), client::act);
+        for (ClusterClient client : clients) run.after(chance.between(0, 1_000_000_000), client::act);
     }
 
     /// All clients ask for one key at once.
@@ -51,7 +51,7 @@ final class RegisterClients<P extends RegisterProcess> {
         if (!run.isOpen()) return;
         Dial dial = chance.oneOf(List.of(Dial.values()));
         String key = workload.registerKey(dial, chance.below(2));
-        for (ClusterClient<P> client : clients) {
+        for (ClusterClient client : clients) {
             for (int i = 0; i < 3; i++) {
                 run.after(
                         chance.between(0, 10_000_000),
@@ -80,21 +80,19 @@ final class RegisterClients<P extends RegisterProcess> {
         List<LossLedger> ledgers = new ArrayList<>();
         List<LossLedger> former = new ArrayList<>();
         Set<Position> stranded = new TreeSet<>();
-        run.fleet()
-                .processes()
-                .forEach(process -> process.find(partition).ifPresent(replica -> {
-                    ReplicaLog log = replica.replica().log();
-                    LossLedger ledger = replica.replica().ledger();
-                    NodeId node = process.self().node();
-                    if (isMember.test(node)) {
-                        ledgers.add(ledger);
-                        oracle.checkConverged(node, log, replica.machine().committed());
-                    } else {
-                        former.add(ledger);
-                        for (Entry entry : log.from(log.committed() + 1, Long.MAX_VALUE))
-                            stranded.add(entry.position());
-                    }
-                }));
+        run.fleet().processes().forEach(process -> {
+            PartitionReplica replica = process.partition(partition);
+            ReplicaLog log = replica.replica().log();
+            LossLedger ledger = replica.replica().ledger();
+            NodeId node = process.self().node();
+            if (isMember.test(node)) {
+                ledgers.add(ledger);
+                oracle.checkConverged(node, log, replica.machine().committed());
+            } else {
+                former.add(ledger);
+                for (Entry entry : log.from(log.committed() + 1, Long.MAX_VALUE)) stranded.add(entry.position());
+            }
+        });
         oracle.checkAcknowledged(ledgers, former, stranded);
     }
 

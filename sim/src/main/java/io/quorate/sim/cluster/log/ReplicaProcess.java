@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster.log;
 
+import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.CommitLogConfig;
 import io.quorate.core.commitlog.DamagedLogException;
 import io.quorate.core.commitlog.Recovered;
@@ -11,6 +12,7 @@ import io.quorate.core.log.Election;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.log.LogLimits;
 import io.quorate.core.log.Replica;
+import io.quorate.core.log.ReplicaPorts;
 import io.quorate.core.log.SetRefusal;
 import io.quorate.core.node.host.Hosted;
 import io.quorate.core.node.host.Replicas;
@@ -21,12 +23,15 @@ import io.quorate.sim.cluster.harness.SimNodeEnv;
 import io.quorate.sim.cluster.harness.Surroundings;
 import io.quorate.sim.machine.Life;
 import io.quorate.sim.machine.SimStateDisk;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// A node's process under a [SimAuthority]: the real [Replicas] on a simulated disk, with registers above them.
-public final class ReplicaProcess implements RegisterProcess, AssignedProcess {
+public final class ReplicaProcess implements AssignedProcess {
     /// The configuration of a node's processes.
     ///
     /// @param flushNanos time between two writes of the states to the disk
@@ -42,13 +47,15 @@ public final class ReplicaProcess implements RegisterProcess, AssignedProcess {
             Rules rules,
             Optional<Voting> voting) {}
 
+    private static final long POLL_NANOS = 500_000_000;
+
     private final SimNodeEnv env;
     private final Surroundings around;
     private final SimStateDisk stateDisk;
     private final long flushNanos;
     private final int keptRecords;
     private final Replicas replicas;
-    private final RegisterReplicas partitions;
+    private final SortedMap<Integer, PartitionReplica> partitions = new TreeMap<>();
 
     /// @throws DamagedLogException never while the simulated disk keeps what it has synced
     ReplicaProcess(ProcessId self, Life life, Machine machine, Settings settings, Surroundings around)
@@ -60,17 +67,15 @@ public final class ReplicaProcess implements RegisterProcess, AssignedProcess {
         keptRecords = settings.keptRecords();
         Recovered recovered = machine.recover(settings.rules());
         recovered.tornTail().ifPresent(_ -> around.count("torn tail cut"));
-        partitions = new RegisterReplicas(
-                env, stateDisk, settings.limits(), settings.leaseTerms(), settings.rules(), this::touch);
+        var leases = new LeaseAudit(env, settings.leaseTerms(), env.monotonicNanos());
         replicas = new Replicas(
                 self,
                 ShardId.FIRST,
                 env,
                 settings.leaseTerms(),
                 settings.rules(),
-                ports ->
-                        partitions.host(ports, settings.voting().filter(vote -> vote.partition() == ports.partition())),
-                listener -> RegisterProcess.log(machine, settings.log(), recovered, life, listener));
+                ports -> host(ports, settings, leases),
+                listener -> polled(new CommitLog(machine.disk(), settings.log(), recovered, Rules.ALL, listener)));
         for (int i = 0; i < settings.partitionCount(); i++) {
             Hosted _ = replicas.host(i);
         }
@@ -78,8 +83,28 @@ public final class ReplicaProcess implements RegisterProcess, AssignedProcess {
         life.after(flushNanos, this::flush);
     }
 
-    private void touch(int partition) {
-        replicas.touch(partition);
+    private PartitionReplica host(ReplicaPorts ports, Settings settings, LeaseAudit leases) {
+        int number = ports.partition();
+        var replica = new PartitionReplica(
+                ports,
+                settings.limits(),
+                settings.rules(),
+                stateDisk,
+                env,
+                leases,
+                () -> replicas.touch(number),
+                settings.voting().filter(vote -> vote.partition() == number));
+        partitions.put(number, replica);
+        return replica;
+    }
+
+    /// Polls the commit log from now on, as a shard would. The log then notes how far it is synced.
+    private CommitLog polled(CommitLog log) {
+        life().after(POLL_NANOS, () -> {
+            log.poll();
+            CommitLog _ = polled(log);
+        });
+        return log;
     }
 
     @Override
@@ -87,9 +112,8 @@ public final class ReplicaProcess implements RegisterProcess, AssignedProcess {
         return env;
     }
 
-    /// @throws NoSuchElementException if there is no partition of that number
     PartitionReplica partition(int number) {
-        return find(number).orElseThrow();
+        return Objects.requireNonNull(partitions.get(number));
     }
 
     @Override
@@ -102,9 +126,9 @@ public final class ReplicaProcess implements RegisterProcess, AssignedProcess {
         return partition(partition).isServing();
     }
 
-    @Override
-    public SortedMap<Integer, PartitionReplica> partitions() {
-        return partitions.byNumber();
+    /// The replicas by the numbers of their partitions.
+    SortedMap<Integer, PartitionReplica> partitions() {
+        return Collections.unmodifiableSortedMap(partitions);
     }
 
     // ---- Messages and requests ----
@@ -119,8 +143,7 @@ public final class ReplicaProcess implements RegisterProcess, AssignedProcess {
         replicas.assign(partition, assignment);
     }
 
-    @Override
-    public void ask(Request request, Request.Answer answer) {
+    void ask(Request request, Request.Answer answer) {
         partition(request.partition()).ask(request, answer);
         replicas.touch(request.partition());
     }
@@ -141,17 +164,23 @@ public final class ReplicaProcess implements RegisterProcess, AssignedProcess {
     // ---- Truncation ----
 
     /// Writes the states to the disk, releases the entries that they cover, and recycles the segments that were
-    /// released before.
+    /// released before. A state that a snapshot is replacing is left out.
     private void flush() {
         recycle();
-        partitions.keep(
-                (number, last) -> {
-                    Replica replica = replica(number);
-                    replica.release(last, replicas.appendedLsn() - keptRecords);
-                    replica.checkpoint();
-                    replicas.touch(number);
-                },
-                () -> life().after(flushNanos, this::flush));
+        SortedMap<Integer, SimStateDisk.Kept> states = new TreeMap<>();
+        partitions.forEach((number, replica) -> {
+            if (!replica.snapshots().isChanging())
+                states.put(number, replica.machine().kept());
+        });
+        stateDisk.keep(states, () -> {
+            states.forEach((number, state) -> {
+                Replica replica = replica(number);
+                replica.release(state.coverage().last(), replicas.appendedLsn() - keptRecords);
+                replica.checkpoint();
+                replicas.touch(number);
+            });
+            life().after(flushNanos, this::flush);
+        });
     }
 
     private void recycle() {
