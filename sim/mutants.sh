@@ -5,7 +5,7 @@ mutants_usage() {
 usage: ./quorate mutants NAME [--storms PROFILE=SEEDS,...] [--threads N] [options of PIT]
 
   NAME        a package of the core with its sub-packages, such as log, or a class, such as log.Grants
-  --storms    the storms that run besides the package's unit tests, or none; default: log=3
+  --storms    the storms that run besides the package's unit tests, or none; default: log=5
   --threads   JVMs that share the work, with up to 1.5 GB each; default: one for each core
 
 Useful options of PIT:
@@ -53,7 +53,7 @@ mutants() {
     esac
     name=$1
     shift
-    storms=log=3
+    storms=log=5
     threads=$(getconf _NPROCESSORS_ONLN)
     # Takes our own options out of the arguments, and leaves those of PIT.
     left=$#

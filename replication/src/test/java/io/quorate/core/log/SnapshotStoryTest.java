@@ -520,6 +520,20 @@ class SnapshotStoryTest implements RuleStories {
         assertThat(three.replica().log().end()).isEqualTo(Position.START);
     }
 
+    /// A node repeats the removal of a replica until the replica is empty.
+    @Test
+    void aRestartedReplicaWithPartOfASnapshotIsNotEmptyUntilItIsRemoved() {
+        cluster.isolate(3);
+        almostInstall();
+        cluster.loseAll();
+        three.crash();
+        assertThat(three.replica().log().end()).isEqualTo(Position.START);
+        assertThat(three.replica().isEmpty()).isFalse();
+        three.retire(2);
+        assertThat(three.replica().isEmpty()).isTrue();
+        assertThat(three.state.receivedCount()).isZero();
+    }
+
     // ---- Damage ----
 
     @Test
