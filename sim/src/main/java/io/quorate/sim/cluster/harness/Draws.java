@@ -112,8 +112,8 @@ public final class Draws {
 
     /// As above, under the name of another node.
     public static Newcomer newcomer(NodeId id, NodeId namesake, long start, int level, int moveCount) {
-        var description = Description.ofThisProgram(
-                namesake.toString(), addresses(id, moveCount), "zone" + id.value() % 3, 1);
+        var description =
+                Description.ofThisProgram(namesake.toString(), addresses(id, moveCount), "zone" + id.value() % 3, 1);
         return new Newcomer(new ProcessId(id, start), description.at(level));
     }
 

@@ -84,10 +84,7 @@ public final class Cluster implements ClusterRun.Scenario<ReplicaProcess> {
                 rules,
                 voting);
         return new SimNode<>(
-                id,
-                run.time(),
-                () -> run.newMachine(its, Rules.ALL, clocks),
-                new RegisterProgram(settings, run));
+                id, run.time(), () -> run.newMachine(its, Rules.ALL, clocks), new RegisterProgram(settings, run));
     }
 
     // ---- The storm ----

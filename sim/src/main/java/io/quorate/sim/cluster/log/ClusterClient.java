@@ -20,7 +20,8 @@ final class ClusterClient {
     private final long meanThinkNanos;
     private final Map<Integer, NodeId> leaders = new TreeMap<>();
 
-    ClusterClient(int number, ClusterRun<ReplicaProcess> run, RegisterWorkload workload, long meanThinkNanos, Chance chance) {
+    ClusterClient(
+            int number, ClusterRun<ReplicaProcess> run, RegisterWorkload workload, long meanThinkNanos, Chance chance) {
         this.number = number;
         this.run = run;
         this.workload = workload;
