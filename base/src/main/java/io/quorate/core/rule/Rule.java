@@ -451,8 +451,6 @@ public enum Rule {
     FLUSH_CANCELS_MOVE(Part.MOVE, "go on with a move after FLUSHALL"),
     /// Writes to keys that were copied already are sent after them (M1).
     CHANGES_FOLLOW_COPY(Part.MOVE, "send no writes to keys that were copied already"),
-    /// A snapshot follows the writes, so that its sender need not keep the log from its beginning.
-    SNAPSHOT_ROLLS(Part.MOVE, "send a snapshot of one moment, however long that takes"),
     /// The chunks of a rolling snapshot carry the writes to the rows of earlier chunks.
     CHUNKS_CARRY_WRITES(Part.MOVE, "send no writes to the rows of a snapshot's earlier chunks"),
     /// The source stops reads as well as writes before the last piece (M2).

@@ -71,7 +71,7 @@ final class SnapshotSource {
 
     /// Offers a snapshot to a node whose log ends before the first entry that this log has in memory.
     void offer(NodeId to, long epoch) {
-        if (snapshots.rolls() && rules.hold(Rule.SNAPSHOT_ROLLS)) {
+        if (snapshots.rolls()) {
             peers.send(
                     to,
                     new Message.Offer(epoch, new Snapshot(SnapshotId.rolling(self), log.coverage(log.committed(), 0))));

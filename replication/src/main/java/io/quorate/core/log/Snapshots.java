@@ -35,10 +35,12 @@ public interface Snapshots {
     /// @param after where the next chunk begins
     record Unfinished(Snapshot snapshot, byte[] after) {}
 
-    /// Opens a view. It contains everything that is applied by the time it is opened.
-    void open(Consumer<View> then);
+    /// Opens a view, unless the state [#rolls]. It contains everything that is applied by the time it is opened.
+    default void open(Consumer<View> then) {
+        throw new IllegalStateException("this state has no snapshots of one moment");
+    }
 
-    /// True if the state is sent as rolling snapshots to the nodes that know them.
+    /// True if the state is sent as rolling snapshots.
     default boolean rolls() {
         return false;
     }
@@ -78,11 +80,6 @@ public interface Snapshots {
 
     /// For a log that is never truncated, and so never needs a snapshot.
     Snapshots NONE = new Snapshots() {
-        @Override
-        public void open(Consumer<View> then) {
-            throw needless();
-        }
-
         @Override
         public Optional<Unfinished> unfinished() {
             return Optional.empty();

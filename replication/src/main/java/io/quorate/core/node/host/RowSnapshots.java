@@ -11,9 +11,7 @@ import io.quorate.core.log.Snapshots;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.OrderedStore;
-import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;
-import io.quorate.core.store.SpanRow;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -28,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Snapshots of a partition's rows. Received rows are kept in the store beside the partition's own, under a number that
 /// no partition has, with a mark of how far the snapshot has come. A complete snapshot replaces the partition's rows
-/// atomically. The keys of a view are counted as they arrive; a rolling snapshot names their number.
+/// atomically.
+///
+/// This release sends only rolling snapshots, which name the number of their keys. The last release may also send a
+/// snapshot of one moment, to a node that was not connected when it chose. Its keys are counted as they arrive.
 public final class RowSnapshots implements Snapshots {
     /// The partition that the rows belong to.
     public interface Owner {
@@ -59,7 +60,7 @@ public final class RowSnapshots implements Snapshots {
     private static final RowKey FIRST = RowKey.startOf(RowKey.HEAD_SPACE);
     private static final RowKey END = RowKey.startOf(RowKey.END_OF_DATA_SPACES);
 
-    /// Ends the last piece if there may be strays, which the receiver cannot tell from keys: the true numbers.
+    /// The true numbers of keys. This row ends a snapshot of one moment that may have strays, which look like keys.
     private static final RowKey COUNTS = new RowKey(new byte[] {RowKey.META_SPACE, 'k', 'e', 'y', 's'});
 
     /// A change that the store is asked for.
@@ -142,85 +143,6 @@ public final class RowSnapshots implements Snapshots {
     @Override
     public Chunks roll(ReplicaLog log, Rules rules) {
         return new RollingRows(partition, store, log, turns, owner, rules);
-    }
-
-    @Override
-    public void open(Consumer<View> then) {
-        turns.ask(() -> store.open(partition, rows -> {
-            then.accept(new RowView(rows));
-            owner.progressed();
-        }));
-    }
-
-    private final class RowView implements View {
-        private final OrderedStore.View rows;
-        /// True until the view was read to its end once, or could not be read. It may stay open after that.
-        private boolean hasTurn = true;
-
-        private final SnapshotTurns.Transfer transfer = turns.begin(partition);
-
-        private boolean isClosed;
-        private boolean hasSpanRow;
-
-        RowView(OrderedStore.View rows) {
-            this.rows = rows;
-        }
-
-        @Override
-        public Coverage coverage() {
-            return RowSnapshots.coverage(rows.applied());
-        }
-
-        @Override
-        public void read(byte[] after, int bytesMax, Consumer<SnapshotChunk> then) {
-            turns.pace(transfer, owner::schedule, () -> {
-                if (!isClosed) readNow(after, turns.bandwidth().pieceBytes(bytesMax), then);
-            });
-        }
-
-        private Page counted(Page page) {
-            hasSpanRow |= page.rows().stream().anyMatch(row -> row.key().equals(SpanRow.KEY));
-            if (!hasSpanRow || page.next().isPresent()) return page;
-            var sink = new ByteSink(2 * Long.BYTES);
-            sink.putLong(rows.applied().keyCount());
-            sink.putLong(rows.applied().expiringCount());
-            List<Page.Row> all = new ArrayList<>(page.rows());
-            all.add(new Page.Row(COUNTS, sink.toByteArray(), sink.size()));
-            return new Page(all, page.next());
-        }
-
-        private void readNow(byte[] after, int bytesMax, Consumer<SnapshotChunk> then) {
-            rows.read(RowPieces.from(after), bytesMax, fetched -> {
-                switch (fetched) {
-                    case OrderedStore.Fetched.Value<Page>(Page page) -> {
-                        SnapshotChunk piece = RowPieces.piece(after, counted(page));
-                        if (hasTurn) turns.sent(transfer, piece.bytes().length, 0);
-                        then.accept(piece);
-                        if (piece.isLast()) endTurn();
-                        owner.progressed();
-                    }
-                    case OrderedStore.Fetched.Unreadable<Page> _ -> {
-                        endTurn(); // the view may stay unreadable, and others wait for the turn
-                        owner.schedule(RETRY_NANOS, () -> {
-                            if (!isClosed) read(after, bytesMax, then);
-                        });
-                    }
-                }
-            });
-        }
-
-        @Override
-        public void close() {
-            isClosed = true;
-            rows.close();
-            endTurn();
-        }
-
-        private void endTurn() {
-            if (!hasTurn) return;
-            hasTurn = false;
-            turns.end(transfer);
-        }
     }
 
     // ---- Receiving ----

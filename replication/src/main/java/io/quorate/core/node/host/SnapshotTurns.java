@@ -3,7 +3,6 @@ package io.quorate.core.node.host;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /// Limits how many partitions of a node send snapshots at the same time. The others wait, so that each snapshot takes
@@ -25,7 +24,6 @@ public final class SnapshotTurns {
         private final int partition;
         private final long beganNanos;
         private long bytes;
-        private long readNanos;
 
         /// Bytes that the receiver had before this transfer began.
         private long earlierBytes;
@@ -79,24 +77,6 @@ public final class SnapshotTurns {
     Transfer begin(int partition) {
         transfers.add(new Transfer(partition, nowNanos.getAsLong()));
         return transfers.getLast();
-    }
-
-    /// Runs a read as soon as the limit allows.
-    void pace(Transfer transfer, BiConsumer<Long, Runnable> schedule, Runnable read) {
-        if (transfer.bytes > 0) bandwidth.worked(transfer.readNanos);
-        Runnable timed = () -> {
-            transfer.readNanos = nowNanos.getAsLong();
-            read.run();
-        };
-        long nanos = bandwidth.restNanos();
-        if (nanos == 0) awaitBandwidth(schedule, timed);
-        else schedule.accept(nanos, () -> awaitBandwidth(schedule, timed));
-    }
-
-    private void awaitBandwidth(BiConsumer<Long, Runnable> schedule, Runnable read) {
-        long nanos = bandwidth.waitNanos();
-        if (nanos == 0) read.run();
-        else schedule.accept(nanos, () -> awaitBandwidth(schedule, read));
     }
 
     long nowNanos() {

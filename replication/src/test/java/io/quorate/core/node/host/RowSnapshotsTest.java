@@ -7,6 +7,8 @@ import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Coverage;
 import io.quorate.core.log.EpochHistory;
 import io.quorate.core.log.Position;
+import io.quorate.core.log.RollingHead;
+import io.quorate.core.log.RollingMark;
 import io.quorate.core.log.Snapshot;
 import io.quorate.core.log.SnapshotChunk;
 import io.quorate.core.log.SnapshotId;
@@ -15,8 +17,10 @@ import io.quorate.core.store.HandStore;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.OrderedStore;
+import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
+import io.quorate.core.wire.ByteSink;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +42,6 @@ class RowSnapshotsTest {
     private final SnapshotTurns turns = new SnapshotTurns(() -> 0);
     private HandStore receiver = new HandStore();
     private RowSnapshots to = new RowSnapshots(PARTITION, receiver, turns, new Owner());
-    private final RowSnapshots from = new RowSnapshots(PARTITION, sender, turns, new Owner());
 
     @Test
     void whatIsReceivedTakesThePlaceOfTheRowsOnceItIsFlushed() {
@@ -91,9 +94,7 @@ class RowSnapshotsTest {
         apply(sender, NEW, new WriteSet.Change.Put(key.deadline(77), new byte[0]));
         to.begin(snapshot(1));
         for (SnapshotChunk chunk : pieces()) receive(chunk);
-        to.install(() -> {});
-        runLater();
-        work();
+        install();
         assertThat(became.getFirst().keyCount()).isEqualTo(3);
         assertThat(became.getFirst().expiringCount()).isEqualTo(1);
     }
@@ -112,9 +113,7 @@ class RowSnapshotsTest {
         assertThat(unfinished.after()).isEqualTo(pieces.get(1).after());
         receive(pieces.get(1));
         receive(pieces.get(2));
-        to.install(() -> {});
-        runLater();
-        work();
+        install();
         assertThat(became.getFirst().keyCount()).isEqualTo(3);
         assertThat(has("a", "b", "c")).isTrue();
     }
@@ -128,9 +127,7 @@ class RowSnapshotsTest {
         restart();
         assertThat(to.unfinished().orElseThrow().after()).isEmpty();
         for (SnapshotChunk chunk : pieces()) receive(chunk);
-        to.install(() -> {});
-        runLater();
-        work();
+        install();
         assertThat(became.getFirst().keyCount()).isEqualTo(3);
         assertThat(has("a", "b", "c")).isTrue();
     }
@@ -160,9 +157,7 @@ class RowSnapshotsTest {
         apply(sender, NEW, new WriteSet.Change.Delete(key("a").head()));
         to.begin(snapshot(2));
         for (SnapshotChunk chunk : pieces()) receive(chunk);
-        to.install(() -> {});
-        runLater();
-        work();
+        install();
         assertThat(has("b", "c", "d")).isTrue();
         assertThat(has("a")).isFalse();
         assertThat(became.getFirst().keyCount()).isEqualTo(3);
@@ -200,11 +195,50 @@ class RowSnapshotsTest {
     }
 
     @Test
-    void aSnapshotOfAnEmptyStateIsOneEmptyPiece() {
-        List<SnapshotChunk> pieces = pieces();
-        assertThat(pieces).hasSize(1);
-        assertThat(pieces.getFirst().isLast()).isTrue();
-        assertThat(pieces.getFirst().bytes()).isEmpty();
+    void aSnapshotOfAnEmptyStateRemovesAllRows() {
+        put(receiver, OLD, "old");
+        to.begin(snapshot(1));
+        receive(new SnapshotChunk(new byte[0], new byte[0], new byte[0]));
+        install();
+        assertThat(became.getFirst().keyCount()).isZero();
+        assertThat(has("old")).isFalse();
+    }
+
+    @Test
+    void theSendersNumbersOfKeysReplaceTheCountedOnes() {
+        var counts = new ByteSink(16);
+        counts.putLong(1);
+        counts.putLong(0);
+        var countsKey = new RowKey(new byte[] {RowKey.META_SPACE, 'k', 'e', 'y', 's'});
+        List<Page.Row> rows = List.of(
+                new Page.Row(key("own").head(), ROW, ROW.length),
+                new Page.Row(key("stray").head(), ROW, ROW.length),
+                new Page.Row(countsKey, counts.toByteArray(), counts.size()));
+        to.begin(snapshot(1));
+        receive(RowPieces.piece(new byte[0], new Page(rows, Optional.empty())));
+        install();
+        assertThat(became.getFirst().keyCount()).isOne();
+        assertThat(has("own", "stray")).isTrue();
+    }
+
+    @Test
+    void aRollingSnapshotReplacesAStoredReceiptOfOneMoment() {
+        put(sender, NEW, "a");
+        to.begin(snapshot(1));
+        receive(pieces().getFirst());
+        flush(receiver);
+        restart();
+        assertThat(to.unfinished().orElseThrow().snapshot().id().isRolling()).isFalse();
+        var chunk = new ByteSink(64);
+        var mark = new RollingMark(20, NEW.last(), 1, 0, NEW.time(), new byte[0], 0);
+        new RollingHead(true, false, mark, Optional.of(NEW)).encode(chunk);
+        new WriteSet(0, 0, 0, List.of(new WriteSet.Change.Put(key("b").head(), ROW))).encode(chunk);
+        to.begin(snapshot(0));
+        receive(new SnapshotChunk(new byte[0], new byte[0], chunk.toByteArray()));
+        install();
+        assertThat(became.getFirst().keyCount()).isOne();
+        assertThat(has("b")).isTrue();
+        assertThat(has("a")).isFalse();
     }
 
     // ---- Fixture ----
@@ -240,37 +274,6 @@ class RowSnapshotsTest {
         due.forEach(Runnable::run);
     }
 
-    @Test
-    void twoViewsAreReadAtATimeAndTheNextOneIsOpenedOnceOneWasReadOrGivenUp() {
-        put(sender, NEW, "a");
-        List<Snapshots.View> views = new ArrayList<>();
-        for (int i = 0; i < 4; i++) from.open(views::add);
-        work();
-        assertThat(views).hasSize(2);
-        views.getFirst().read(new byte[0], BYTES_MAX, _ -> {});
-        work();
-        assertThat(views).hasSize(3);
-        views.getFirst().close();
-        work();
-        assertThat(views).hasSize(3);
-        views.get(1).close();
-        work();
-        assertThat(views).hasSize(4);
-    }
-
-    @Test
-    void whatCannotBeReadKeepsNobodyFromItsTurn() {
-        put(sender, NEW, "a");
-        List<Snapshots.View> views = new ArrayList<>();
-        for (int i = 0; i < 3; i++) from.open(views::add);
-        work();
-        assertThat(views).hasSize(2);
-        sender.failWhen("view"::equals);
-        views.getFirst().read(new byte[0], BYTES_MAX, _ -> {});
-        work();
-        assertThat(views).hasSize(3);
-    }
-
     private void work() {
         while (receiver.step() || sender.step()) {}
     }
@@ -282,24 +285,28 @@ class RowSnapshotsTest {
         assertThat(told).containsExactly("received");
     }
 
+    private void install() {
+        to.install(() -> {});
+        runLater();
+        work();
+    }
+
     private void restart() {
         receiver = receiver.afterCrash();
         to = new RowSnapshots(PARTITION, receiver, turns, new Owner());
     }
 
-    /// All pieces of the sender's state, with one row each.
+    /// All pieces of the sender's state as a snapshot of one moment, with one row each.
     private List<SnapshotChunk> pieces() {
         List<SnapshotChunk> pieces = new ArrayList<>();
-        from.open(view -> {
-            if (!pieces.isEmpty()) throw new AssertionError("opened twice");
-            read(view, new byte[0], pieces);
-        });
+        sender.open(PARTITION, view -> read(view, new byte[0], pieces));
         while (sender.step()) {}
         return pieces;
     }
 
-    private static void read(Snapshots.View view, byte[] after, List<SnapshotChunk> pieces) {
-        view.read(after, BYTES_MAX, chunk -> {
+    private static void read(OrderedStore.View view, byte[] after, List<SnapshotChunk> pieces) {
+        view.read(RowPieces.from(after), BYTES_MAX, fetched -> {
+            SnapshotChunk chunk = RowPieces.piece(after, ((OrderedStore.Fetched.Value<Page>) fetched).value());
             pieces.add(chunk);
             if (chunk.isLast()) view.close();
             else read(view, chunk.next(), pieces);

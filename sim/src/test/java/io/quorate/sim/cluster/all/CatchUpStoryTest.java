@@ -1,7 +1,6 @@
 package io.quorate.sim.cluster.all;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.control.Metadata;
 import io.quorate.core.control.PartitionId;
@@ -11,7 +10,6 @@ import io.quorate.core.log.Message;
 import io.quorate.core.log.Replica;
 import io.quorate.core.log.RollingHead;
 import io.quorate.core.node.metadata.NodeConfig;
-import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.cluster.harness.Draws;
@@ -45,7 +43,7 @@ class CatchUpStoryTest {
     @ValueSource(strings = {"SET t:new# ", "RPUSH t:list ", "XADD t:stream * field "})
     @Tag("slow")
     void aSnapshotEndsAlthoughItsRowsGrowFasterThanTheLimit(String write) {
-        var busy = new Busy(Rules.ALL, "partition=one");
+        var busy = new Busy("partition=one");
         busy.returnUnder(30 * MILLI, i -> write.replace("#", Integer.toString(i)) + VALUE);
         busy.catchUp();
         assertThat(busy.beginCount).isOne();
@@ -53,11 +51,19 @@ class CatchUpStoryTest {
 
     @Test
     @Tag("slow")
-    void aSnapshotOfOneMomentKeepsStartingAgainAndEachNodeSaysSo() {
-        var busy = new Busy(Rules.without(Rule.SNAPSHOT_ROLLS), "partition=one");
+    void aSnapshotThatKeepsStartingAgainRaisesAnAlarmOnEachNode() {
+        var busy = new Busy("partition=one");
+        int code = busy.id().code();
+        // The follower stands still after each first chunk, until the leader has dropped the entries that it needs.
+        Runnable release = busy.story
+                .run
+                .fleet()
+                .network()
+                .hold(message -> message.inLog(code) instanceof Message.Chunk sent
+                        && !RollingHead.of(sent.chunk()).isFirst());
         busy.returnUnder(30 * MILLI, CatchUpStoryTest::overwrite);
-        assertThatThrownBy(busy::catchUp).isInstanceOf(AssertionError.class);
         busy.await(() -> busy.alarmedCount("keeps starting again: check the disk") == 3);
+        release.run();
         busy.rest();
         busy.await(() -> busy.alarmedCount("") == 0);
     }
@@ -65,7 +71,7 @@ class CatchUpStoryTest {
     @Test
     @Tag("slow")
     void aFailoverPassesOverThePreferredReplicaWhileItReceivesASnapshot() {
-        var busy = new Busy(Rules.ALL, "partition=one n=5", 5, VIEW_BYTES);
+        var busy = new Busy("partition=one n=5", 5, VIEW_BYTES);
         Story story = busy.story;
         SimNode<NodeProcess> preferred = busy.leader();
         preferred.kill();
@@ -84,7 +90,7 @@ class CatchUpStoryTest {
     @Test
     @Tag("slow")
     void aNewReplicaKeepsALongCopyThroughAPause() {
-        var busy = new Busy(Rules.ALL, "partition=one");
+        var busy = new Busy("partition=one");
         SimNode<NodeProcess> learner = busy.copyToSpare();
 
         busy.pause(learner, 3);
@@ -97,7 +103,7 @@ class CatchUpStoryTest {
     @Test
     @Tag("slow")
     void aLongCopyIsGivenUpOnceItsReceiverStaysSilent() {
-        var busy = new Busy(Rules.ALL, "partition=one");
+        var busy = new Busy("partition=one");
         busy.copyToSpare().kill();
 
         busy.story.pass(25);
@@ -109,7 +115,7 @@ class CatchUpStoryTest {
     @Test
     @Tag("slow")
     void aLongCopyIsGivenUpIfItsReceiverIsSilentMostOfTheTime() {
-        var busy = new Busy(Rules.ALL, "partition=one");
+        var busy = new Busy("partition=one");
         SimNode<NodeProcess> learner = busy.copyToSpare();
 
         for (int i = 0; i < 2; i++) {
@@ -124,7 +130,7 @@ class CatchUpStoryTest {
     @Test
     @Tag("seeds")
     void aSnapshotGoesOnUnderAnotherLeader() {
-        var busy = new Busy(Rules.ALL, "partition=one n=5", 5, VIEW_BYTES);
+        var busy = new Busy("partition=one n=5", 5, VIEW_BYTES);
         busy.returnUnder(200 * MILLI, CatchUpStoryTest::overwrite);
         busy.story.pass(5);
         SimNode<NodeProcess> leader = busy.leader();
@@ -138,7 +144,7 @@ class CatchUpStoryTest {
     @Test
     @Tag("seeds")
     void writesWaitForAReceiverThatIsSlowerThanThey() {
-        var busy = new Busy(Rules.ALL, "partition=one", 3, 10 * VIEW_BYTES);
+        var busy = new Busy("partition=one", 3, 10 * VIEW_BYTES);
         busy.story.run.fleet().network().distance(busy.follower.id(), 40 * MILLI);
         busy.returnUnder(MILLI, CatchUpStoryTest::overwrite);
         busy.await(() -> busy.replica(busy.leader()).backlogs().isBraking());
@@ -152,7 +158,7 @@ class CatchUpStoryTest {
     @ValueSource(strings = {"partition=one", "AS available"})
     @Tag("seeds")
     void aNewNodeWithASlowerDiskTakesThePlaceOfAnother(String options) {
-        var busy = new Busy(Rules.ALL, options);
+        var busy = new Busy(options);
         busy.fill();
         NodeId spare = busy.story.cluster.join();
         busy.story.run.fleet().find(spare).orElseThrow().disk().answerWithin(40 * MILLI);
@@ -166,7 +172,7 @@ class CatchUpStoryTest {
     @ValueSource(strings = {"SET t:new# ", "RPUSH t:list "})
     @Tag("slow")
     void aMoveEndsAlthoughItsRowsGrowFasterThanTheLimit(String write) {
-        var busy = new Busy(Rules.ALL, "partition=one");
+        var busy = new Busy("partition=one");
         busy.fill();
         busy.write(40 * MILLI, i -> write.replace("#", Integer.toString(i)) + VALUE);
         busy.story.pass(1);
@@ -179,7 +185,7 @@ class CatchUpStoryTest {
     @ValueSource(booleans = {false, true})
     @Tag("slow")
     void aMoveEndsWhileClientsCreateCollections(boolean isRenamed) {
-        var busy = new Busy(Rules.ALL, "partition=one");
+        var busy = new Busy("partition=one");
         for (int i = 0; i < 10; i++) busy.story.ask(overwrite(i));
         busy.story.run.fleet().network().distance(busy.follower.id(), 40 * MILLI);
         PartitionId source = busy.id();
@@ -214,7 +220,7 @@ class CatchUpStoryTest {
     @Test
     @Tag("slow")
     void aMoveThatIsCancelledAgainAndAgainRaisesAnAlarm() {
-        var busy = new Busy(Rules.ALL, "partition=one");
+        var busy = new Busy("partition=one");
         busy.fill();
         busy.story.tryAt(busy.leader(), "TABLE ALTER t partition=range");
         for (int i = 0; i < 10 && busy.alarmedCount("") == 0; i++) {
@@ -237,13 +243,13 @@ class CatchUpStoryTest {
         private int writeCount;
         private boolean isResting;
 
-        Busy(Rules rules, String options) {
-            this(rules, options, 3, VIEW_BYTES);
+        Busy(String options) {
+            this(options, 3, VIEW_BYTES);
         }
 
-        Busy(Rules rules, String options, int nodeCount, long viewBytes) {
+        Busy(String options, int nodeCount, long viewBytes) {
             story = new Story(
-                    rules,
+                    Rules.ALL,
                     run -> Draws.founding(run.chance(), nodeCount, 2),
                     SteadyWrites.withShortLogs(NodeConfig.DEFAULT, viewBytes));
             story.run.fleet().network().deliverWithin(MILLI / 2);
