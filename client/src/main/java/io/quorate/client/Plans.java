@@ -83,13 +83,9 @@ final class Plans {
     private static List<Split.Copy> copies(Reply partition) {
         return partition.get("copies").list().stream()
                 .map(Reply::texts)
-                .map(copy -> new Split.Copy(copy.get(0), copy.get(1), tlsAddressOf(copy)))
+                .map(copy ->
+                        new Split.Copy(copy.get(0), copy.get(1), copy.get(2).isEmpty() ? null : copy.get(2)))
                 .toList();
-    }
-
-    /// Older nodes name only address and zone.
-    private static @Nullable String tlsAddressOf(List<String> copy) {
-        return copy.size() > 2 && !copy.get(2).isEmpty() ? copy.get(2) : null;
     }
 
     /// The addresses at which a split is read, the best first: copies on this host, copies in the client's zone, other

@@ -14,9 +14,9 @@ import java.util.List;
 /// @param partition of the keys, the same number on all nodes
 /// @param epoch the only one in which the requests may be carried out
 /// @param requests carried out together; the reply to the last is the answer
-/// @param user of the client. [User#DEFAULT] is not encoded: programs of the first feature level know no other
+/// @param user of the client. [User#DEFAULT] is not encoded
 /// @param spanVersion that of the partition by which the requests were routed; 0 is not encoded
-/// @param scripts the sources of the scripts that the requests name by their hashes; older programs skip them
+/// @param scripts the sources of the scripts that the requests name by their hashes
 /// @param touchesKeys false after `CLIENT NO-TOUCH ON`; true is not encoded
 record Ask(
         long session,

@@ -99,7 +99,7 @@ public final class ClusterLoads implements Distribution {
         balancer = new Balancer(storage.rules());
         roundNanos = storage.rules().limit(ROUND_MILLIS, 200) * 1_000_000L;
         if (node.shard().isFirst()) node.checkLearners(this::hasRoom);
-        // A controller of an older release passes no alarms on.
+        // The node's own alarms count also while no controller passes them on.
         if (node.shard().isFirst())
             node.health().watchMoves(() -> survey.alarms().isEmpty() ? ownAlarms() : survey.alarms());
         if (node.shard().isFirst()) env.scheduleTick(roundNanos, this::balance);

@@ -38,7 +38,7 @@ import java.util.function.Supplier;
 ///
 /// A question names the nodes with little room on their disks, so that no leader sends them a span. It also has
 /// the requests a second that a shard leads on average. The [MoveAlarms] of all shards reach every node in the same
-/// way; older releases send none. Only the rounds of the controller have prefixes and a [UseReport].
+/// way. Only the rounds of the controller have prefixes and a [UseReport].
 final class LoadSurvey implements PeerService {
     private static final int QUESTION = 1;
     private static final int ANSWER = 2;
@@ -192,7 +192,7 @@ final class LoadSurvey implements PeerService {
 
     private static List<String> getAlarms(ByteSource source) {
         List<String> all = new ArrayList<>();
-        for (int left = source.remaining() == 0 ? 0 : source.getCount(1); left > 0; left--) all.add(source.getText());
+        for (int left = source.getCount(1); left > 0; left--) all.add(source.getText());
         return all;
     }
 

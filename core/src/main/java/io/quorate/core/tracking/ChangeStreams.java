@@ -122,8 +122,7 @@ final class ChangeStreams implements PeerService {
             case ChangeMessage.Changed(ChangeMessage.Name stream, long number, List<byte[]> its) -> {
                 if (!heard(from, stream, number, number - 1)) return;
                 if (its.isEmpty()) keys.flushed(null);
-                // Earlier releases name the parts of salted keys.
-                for (byte[] key : its) keys.changed(keys.shownAs(key), null);
+                for (byte[] key : its) keys.changed(key, null);
             }
             case ChangeMessage.Newest(ChangeMessage.Name stream, long number) -> {
                 boolean _ = heard(from, stream, number, number);

@@ -12,7 +12,7 @@ final class Follower {
 
     private final NodeId node;
     /// The life of the follower's log that the fields below describe.
-    private LogLife life = LogLife.UNKNOWN;
+    private LogLife life = LogLife.NONE;
     /// Offset of the next entry to send. Invariant: `synced <= written < next`, and `next - 1` is at most the end
     /// of the leader's log.
     private long next;
@@ -126,7 +126,7 @@ final class Follower {
     /// @return false if the answer is about an earlier life of the log, and so is to be ignored
     private boolean isOfThisLife(LogLife answered) {
         if (answered.equals(life)) return true;
-        if (answered.isKnown() && answered.compareTo(life) < 0) return false;
+        if (answered.compareTo(life) < 0) return false;
         life = answered;
         written = 0;
         synced = 0;
@@ -166,15 +166,13 @@ final class Follower {
     /// Continues from where the follower's log parts from the leader's.
     ///
     /// @param offset the first entry that the follower lacks, or has of another epoch
-    /// @param answered life of the follower's log. Within one known life, synced entries stay, so an answer that
-    ///     ends before them is late. Without a known life entries may have been lost since, so nothing from
-    ///     `offset` on is taken for granted
+    /// @param answered life of the follower's log. Within one life, synced entries stay, so an answer that ends
+    ///     before them is late
     /// @param heldBytes bytes that count as unacknowledged until the follower accepts something. Each append
     ///     already on its way meets the same gap and brings this same answer; otherwise each answer would have
     ///     everything sent again
     void goOnFrom(long offset, LogLife answered, long heldBytes) {
         if (!isOfThisLife(answered)) return;
-        if (!life.isKnown()) synced = Math.min(synced, offset - 1);
         silentTicks = 0;
         isProbed = false;
         isOffered = false;

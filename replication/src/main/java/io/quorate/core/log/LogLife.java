@@ -8,15 +8,11 @@ import io.quorate.core.wire.ByteSource;
 /// A new life begins when the node drops the log, and when its process restarts, since a loss of power takes entries
 /// that were only written.
 ///
-/// @param start start number of the follower's process; 0 if it is unknown, because an older version does not report it
+/// @param start start number of the follower's process
 /// @param dropCount how often that process has dropped the log
 public record LogLife(long start, long dropCount) implements Comparable<LogLife> {
-    /// Life of a log whose follower does not report it.
-    static final LogLife UNKNOWN = new LogLife(0, 0);
-
-    boolean isKnown() {
-        return start > 0;
-    }
+    /// Precedes every life: start numbers begin at 1.
+    static final LogLife NONE = new LogLife(0, 0);
 
     @Override
     public int compareTo(LogLife other) {
@@ -28,9 +24,8 @@ public record LogLife(long start, long dropCount) implements Comparable<LogLife>
         sink.putVarint(dropCount);
     }
 
-    /// Reads what [#encode] wrote at the end of a message; [#UNKNOWN] if nothing is left of the message.
     static LogLife decode(ByteSource source) {
-        return source.remaining() == 0 ? UNKNOWN : new LogLife(source.getVarint(), source.getVarint());
+        return new LogLife(source.getVarint(), source.getVarint());
     }
 
     @Override

@@ -47,12 +47,7 @@ public sealed interface Message {
     /// @param synced highest offset that survives a loss of power
     /// @param committed highest offset known to be committed
     /// @param life the life of the log that the offsets belong to
-    record Accepted(long epoch, long written, long synced, long committed, LogLife life) implements Message {
-        /// An answer from a version that does not report the life of its log.
-        public Accepted(long epoch, long written, long synced, long committed) {
-            this(epoch, written, synced, committed, LogLife.UNKNOWN);
-        }
-    }
+    record Accepted(long epoch, long written, long synced, long committed, LogLife life) implements Message {}
 
     /// Reports that the log lacks the entry before an append. A restarted follower also sends it unasked, to
     /// receive the entries that it lacks.
@@ -60,12 +55,7 @@ public sealed interface Message {
     /// @param end end of the log
     /// @param history epochs of the log
     /// @param life the life of the log that this is about
-    record Mismatched(long epoch, Position end, EpochHistory history, LogLife life) implements Message {
-        /// An answer from a version that does not report the life of its log.
-        public Mismatched(long epoch, Position end, EpochHistory history) {
-            this(epoch, end, history, LogLife.UNKNOWN);
-        }
-    }
+    record Mismatched(long epoch, Position end, EpochHistory history, LogLife life) implements Message {}
 
     /// Offers a snapshot, because the receiver's log ends before the first entry that the sender still has in
     /// memory.

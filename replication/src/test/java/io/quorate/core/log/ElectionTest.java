@@ -183,7 +183,8 @@ class ElectionTest {
         win(1, 1, TIMEOUT);
         journal.sync();
         replica.progressed();
-        for (NodeId node : List.of(TWO, THREE)) election.receive(node, new Message.Accepted(1, 1, 1, 1), TIMEOUT);
+        for (NodeId node : List.of(TWO, THREE))
+            election.receive(node, new Message.Accepted(1, 1, 1, 1, new LogLife(1, 0)), TIMEOUT);
         sent.clear();
         long[] times = {HEARTBEAT - 1, HEARTBEAT, 2 * HEARTBEAT - 1, 2 * HEARTBEAT + 1, 3 * HEARTBEAT};
         int[] messages = {0, 2, 0, 2, 0};
@@ -211,15 +212,15 @@ class ElectionTest {
         win(1, 1, TIMEOUT);
         long now = TIMEOUT;
         for (Message answer : List.of(
-                new Message.Accepted(1, 0, 0, 0),
-                new Message.Mismatched(1, Position.START, EpochHistory.EMPTY),
-                new Message.Accepted(1, 1, 1, 0))) {
+                new Message.Accepted(1, 0, 0, 0, new LogLife(1, 0)),
+                new Message.Mismatched(1, Position.START, EpochHistory.EMPTY, new LogLife(1, 0)),
+                new Message.Accepted(1, 1, 1, 0, new LogLife(1, 0)))) {
             now += TIMEOUT - 1;
             election.receive(THREE, answer, now);
             election.tick(now + TIMEOUT - 1);
             assertThat(election.isLeading()).isTrue();
         }
-        election.receive(THREE, new Message.Accepted(7, 0, 0, 0), now + TIMEOUT - 1);
+        election.receive(THREE, new Message.Accepted(7, 0, 0, 0, new LogLife(1, 0)), now + TIMEOUT - 1);
         election.tick(now + TIMEOUT);
         assertThat(election.isLeading()).as("an answer in another epoch").isFalse();
     }
@@ -227,7 +228,8 @@ class ElectionTest {
     @Test
     void aNewReignCountsFromItsBeginning() {
         win(1, 1, TIMEOUT);
-        for (NodeId node : List.of(TWO, THREE)) election.receive(node, new Message.Accepted(1, 0, 0, 0), TIMEOUT);
+        for (NodeId node : List.of(TWO, THREE))
+            election.receive(node, new Message.Accepted(1, 0, 0, 0, new LogLife(1, 0)), TIMEOUT);
         election.tick(2 * TIMEOUT);
         assertThat(election.isLeading()).isFalse();
         win(2, 2, 3 * TIMEOUT);

@@ -183,18 +183,6 @@ class FollowerTest {
     }
 
     @Test
-    void whereNoLifeIsToldTheLogMayHaveGone() {
-        send(5);
-        follower.accepted(new Message.Accepted(1, 9, 9, 0));
-        follower.goOnFrom(4, LogLife.UNKNOWN, 100);
-        assertThat(follower.synced()).isEqualTo(3);
-        assertThat(follower.next()).isEqualTo(4);
-        follower.accepted(new Message.Accepted(1, 2, 2, 0));
-        follower.goOnFrom(9, LogLife.UNKNOWN, 100);
-        assertThat(follower.synced()).isEqualTo(3);
-    }
-
-    @Test
     void aLogThatPartsIsAnAnswer() {
         follower.probe();
         accept(4, 4);

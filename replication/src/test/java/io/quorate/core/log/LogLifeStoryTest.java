@@ -106,14 +106,6 @@ class LogLifeStoryTest implements RuleStories {
         assertThat(one.reign().isCaughtUp(THREE)).isTrue();
     }
 
-    /// Answers of an older version, which does not report the life of its log.
-    @Test
-    void whereNoLifeIsToldALogThatEndsEarlierHasGone() {
-        fillThree();
-        cluster.deliver(3, 1, new Message.Mismatched(1, Position.START, EpochHistory.EMPTY));
-        assertThat(one.reign().isCaughtUp(THREE)).isFalse();
-    }
-
     /// After a loss of power, the leader counts the follower's lost entries as written until the new process
     /// answers.
     @Test

@@ -57,7 +57,7 @@ class ReplicaEventsTest {
         assertThat(told.events).containsExactly("appended 3/1", "reached");
         sync();
         told.events.clear();
-        replica.receive(TWO.node(), new Message.Accepted(3, 1, 1, 0));
+        replica.receive(TWO.node(), new Message.Accepted(3, 1, 1, 0, new LogLife(1, 0)));
         assertThat(told.events).containsExactly("committed 1", "serving 3", "reached");
         told.events.clear();
         sync();
@@ -276,7 +276,7 @@ class ReplicaEventsTest {
         voting.receive(TWO.node(), new Message.Promised(1, SELF, Position.START));
         journal.sync();
         voting.progressed();
-        voting.receive(TWO.node(), new Message.Accepted(1, 1, 1, 0));
+        voting.receive(TWO.node(), new Message.Accepted(1, 1, 1, 0, new LogLife(1, 0)));
         told.events.clear();
         assertThat(voting.candidate().change(List.of(SELF.node()))).isEmpty();
         assertThat(told.events).containsExactly("appended 1/2", "reached");

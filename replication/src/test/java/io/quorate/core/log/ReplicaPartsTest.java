@@ -110,7 +110,8 @@ class ReplicaPartsTest {
         replica.receive(TWO, new Message.Promised(3, SELF, Position.START));
         sync();
         replica.endTurn();
-        for (NodeId node : List.of(TWO, THREE)) replica.receive(node, new Message.Accepted(3, 1, 1, 1));
+        for (NodeId node : List.of(TWO, THREE))
+            replica.receive(node, new Message.Accepted(3, 1, 1, 1, new LogLife(1, 0)));
         sent.clear();
         return Objects.requireNonNull(replica.reign());
     }
@@ -144,7 +145,7 @@ class ReplicaPartsTest {
         reign.append(new byte[1], false, true);
         replica.sendGathered();
         assertThat(receivers(Message.Append.class)).containsExactly(TWO, THREE);
-        replica.receive(TWO, new Message.Accepted(3, 2, 2, 1));
+        replica.receive(TWO, new Message.Accepted(3, 2, 2, 1, new LogLife(1, 0)));
         replica.sendGathered();
         assertThat(receivers(Message.Append.class)).containsExactly(TWO);
     }
@@ -162,7 +163,7 @@ class ReplicaPartsTest {
         reign.append(new byte[1], false, true);
         replica.sendGathered();
         assertThat(sent).isEmpty();
-        replica.receive(THREE, new Message.Accepted(3, 2, 2, 1));
+        replica.receive(THREE, new Message.Accepted(3, 2, 2, 1, new LogLife(1, 0)));
         replica.sendGathered();
         assertThat(receivers(Message.Append.class)).containsExactly(THREE);
     }
@@ -266,11 +267,11 @@ class ReplicaPartsTest {
         lead().append(new byte[1], false, true);
         sync();
         replica.endTurn();
-        replica.receive(TWO, new Message.Accepted(3, 2, 2, 1));
+        replica.receive(TWO, new Message.Accepted(3, 2, 2, 1, new LogLife(1, 0)));
         replica.endTurn();
         replica.release(new Position(3, 2), Long.MAX_VALUE);
         var lacking =
-                new Message.Mismatched(3, new Position(3, 1), replica.log().history());
+                new Message.Mismatched(3, new Position(3, 1), replica.log().history(), new LogLife(1, 0));
         replica.receive(THREE, lacking);
         assertThat(replica.isCommitUntold()).isFalse();
         sent.clear();

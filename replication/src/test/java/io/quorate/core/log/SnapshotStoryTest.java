@@ -525,7 +525,7 @@ class SnapshotStoryTest implements RuleStories {
     @Test
     void aLeaderRefusesAnAnswerForMoreThanItHas() {
         cluster.lead(1, 1);
-        assertThatThrownBy(() -> cluster.deliver(2, 1, new Message.Accepted(1, 9, 9, 0)))
+        assertThatThrownBy(() -> cluster.deliver(2, 1, new Message.Accepted(1, 9, 9, 0, new LogLife(1, 0))))
                 .isInstanceOf(ReplicaDamage.class)
                 .hasMessageContaining("L2");
     }

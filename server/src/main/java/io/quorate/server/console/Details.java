@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
-/// The part of a [NodeReport] that earlier releases do not send. Counts and times are since the node's start.
+/// The part of a [NodeReport] that is missing while a shard is stuck. Counts and times are since the node's start.
 ///
 /// @param errors the error replies, by their codes
 /// @param tables by their names
@@ -72,7 +72,7 @@ record Details(
                                 source.getVarint(),
                                 source.getVarint() == 1,
                                 Optional.empty())));
-        // The change feeds come last, where earlier releases overlook them.
+        // The change feeds fill the rest of the message.
         while (source.remaining() > 0) {
             String table = source.getText();
             var feed = new ChangeFeeds.Figures(source.getVarint(), source.getVarint());

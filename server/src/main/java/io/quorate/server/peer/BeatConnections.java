@@ -111,7 +111,7 @@ final class BeatConnections implements PeerSender {
                     self.hasPassword(),
                     self.introduction(),
                     Hello.Use.BEATS,
-                    self.secrets(),
+                    self.hasSecret(),
                     false,
                     self.knowsTickets(),
                     Optional.empty());

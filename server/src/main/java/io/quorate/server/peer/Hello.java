@@ -22,7 +22,7 @@ import java.util.Optional;
 /// @param nonce random bytes for this connection
 /// @param hasPassword whether this end requires the proof of a secret
 /// @param use what this end opens the connection for
-/// @param secrets whether this end can prove a secret, which it need not require of others
+/// @param hasSecret whether this end can prove a secret, which it need not require of others
 /// @param compresses whether this end offers [Compression]
 /// @param knowsTickets whether this end reads and sends proofs with [Tickets]
 /// @param folder empty from a release that keeps no record of its folder
@@ -32,27 +32,12 @@ record Hello(
         boolean hasPassword,
         Introduction introduction,
         Use use,
-        Secrets secrets,
+        boolean hasSecret,
         boolean compresses,
         boolean knowsTickets,
         Optional<PeerWitness.Folder> folder) {
-    /// A message that offers neither compression nor tickets, and says nothing about the folder.
-    Hello(long instance, byte[] nonce, boolean hasPassword, Introduction introduction, Use use, Secrets secrets) {
-        this(instance, nonce, hasPassword, introduction, use, secrets, false, false, Optional.empty());
-    }
-
-    /// The secrets of an end.
-    enum Secrets {
-        /// A program that does not say this. It has a secret if it requires one, and reads one proof only.
-        UNKNOWN,
-        NONE,
-        SOME
-    }
-
     /// The purpose of a connection.
     enum Use {
-        /// All frames, to a program that does not say this. It cannot tell a connection for heartbeats from others.
-        UNKNOWN(0),
         /// All frames.
         ALL(1),
         /// Heartbeats, beside the connection for all frames.
@@ -73,11 +58,6 @@ record Hello(
     static final int NONCE_BYTES = 32;
 
     private static final int BYTES = 256;
-
-    /// True if this end can prove a secret.
-    boolean hasSecret() {
-        return hasPassword || secrets == Secrets.SOME;
-    }
 
     NodeId node() {
         return process().node();
@@ -139,7 +119,7 @@ record Hello(
         sink.putByte(hasPassword ? 1 : 0);
         introduction.encode(sink);
         sink.putByte(use.code);
-        if (secrets != Secrets.UNKNOWN) sink.putByte(secrets == Secrets.SOME ? 1 : 0);
+        sink.putByte(hasSecret ? 1 : 0);
         if (compresses || knowsTickets || folder.isPresent()) sink.putByte(compresses ? 1 : 0);
         if (knowsTickets || folder.isPresent()) sink.putByte(knowsTickets ? 1 : 0);
         folder.ifPresent(its -> {
@@ -157,9 +137,9 @@ record Hello(
         byte[] nonce = source.getBytes(NONCE_BYTES);
         boolean hasPassword = source.getByte() != 0;
         var introduction = Introduction.decode(source);
-        Use use = source.remaining() == 0 ? Use.UNKNOWN : Use.of(source.getByte());
-        Secrets secrets = Secrets.UNKNOWN;
-        if (source.remaining() > 0) secrets = source.getByte() == 0 ? Secrets.NONE : Secrets.SOME;
+        // Programs before the last release may end here. They are read, so that their refusal can name the cause.
+        Use use = source.remaining() == 0 ? Use.ALL : Use.of(source.getByte());
+        boolean hasSecret = source.remaining() == 0 ? hasPassword : source.getByte() != 0;
         boolean compresses = source.remaining() > 0 && source.getByte() == 1;
         boolean knowsTickets = source.remaining() > 0 && source.getByte() == 1;
         Optional<PeerWitness.Folder> folder = Optional.empty();
@@ -168,6 +148,6 @@ record Hello(
             long formerClusterId = source.getLong();
             folder = Optional.of(new PeerWitness.Folder(FolderHistory.decode(source), isInDoubt, formerClusterId));
         }
-        return new Hello(instance, nonce, hasPassword, introduction, use, secrets, compresses, knowsTickets, folder);
+        return new Hello(instance, nonce, hasPassword, introduction, use, hasSecret, compresses, knowsTickets, folder);
     }
 }

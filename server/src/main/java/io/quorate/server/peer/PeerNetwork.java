@@ -362,7 +362,7 @@ public final class PeerNetwork implements PeerSender {
                     secrets.isRequired(),
                     running().self,
                     Hello.Use.ALL,
-                    secrets.stated(),
+                    secrets.hasAny(),
                     config.compresses(),
                     gate.knowsTickets(),
                     witness.folder());

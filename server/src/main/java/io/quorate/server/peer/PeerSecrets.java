@@ -8,8 +8,7 @@ import java.util.stream.Stream;
 
 /// The secrets that a node proves to others, and accepts from them.
 ///
-/// While a cluster changes its secret, a node has two, and sends a [Proof] of each: one in common is enough. An older
-/// program reads one proof only, and gets that of the former secret.
+/// While a cluster changes its secret, a node has two, and sends a [Proof] of each: one in common is enough.
 public final class PeerSecrets {
     private static final byte[] NOTHING = {};
 
@@ -74,9 +73,9 @@ public final class PeerSecrets {
         return isOfClients || isOptional || all.size() > 1;
     }
 
-    /// What the first message says about these secrets.
-    Hello.Secrets stated() {
-        return all.isEmpty() ? Hello.Secrets.NONE : Hello.Secrets.SOME;
+    /// True if this node can prove a secret.
+    boolean hasAny() {
+        return !all.isEmpty();
     }
 
     /// This end's proofs.
@@ -84,10 +83,9 @@ public final class PeerSecrets {
         Hello other = transcript.other();
         // A node that has no secret in its settings may have learned the cluster's password.
         if (all.isEmpty() || !other.hasSecret() && !(isOfClients && transcript.hasTickets())) return NOTHING;
-        List<String> sent = other.secrets() == Hello.Secrets.UNKNOWN ? List.of(all.getLast()) : all;
-        var proofs = new byte[sent.size() * Proof.BYTES];
-        for (int i = 0; i < sent.size(); i++) {
-            System.arraycopy(transcript.ownProof(new Proof(sent.get(i))), 0, proofs, i * Proof.BYTES, Proof.BYTES);
+        var proofs = new byte[all.size() * Proof.BYTES];
+        for (int i = 0; i < all.size(); i++) {
+            System.arraycopy(transcript.ownProof(new Proof(all.get(i))), 0, proofs, i * Proof.BYTES, Proof.BYTES);
         }
         return proofs;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.core.wire.MalformedException;
+import java.util.Arrays;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,13 @@ class HelloTest {
         assertThat(hello.endpoint()).hasToString("Optional[127.0.0.1:7000]");
         assertThat(hello.encode()).isEqualTo(HELLO);
         assertThat(PeerRefusal.decode(REFUSAL)).isEqualTo(new PeerRefusal(PeerRefusal.Reason.SAME_NAME, "n1 and n2"));
+    }
+
+    /// Its node is refused for its feature level, which must be read for that.
+    @Test
+    void theMessageOfAnOldProgramEndsWithTheIntroduction() {
+        Hello hello = Hello.decode(Arrays.copyOf(HELLO, HELLO.length - 2));
+        assertThat(hello.encode()).isEqualTo(HELLO);
     }
 
     @Test

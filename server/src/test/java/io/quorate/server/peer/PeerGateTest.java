@@ -60,7 +60,7 @@ class PeerGateTest {
                         secrets.isRequired(),
                         introduction,
                         Hello.Use.ALL,
-                        secrets.stated(),
+                        secrets.hasAny(),
                         false,
                         !isOlder,
                         Optional.empty()));

@@ -1,7 +1,5 @@
 package io.quorate.server.peer;
 
-import static io.quorate.server.peer.PeerConnection.Role.ACCEPTOR;
-import static io.quorate.server.peer.PeerConnection.Role.DIALLER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -44,24 +42,12 @@ class PeerSecretsTest {
     }
 
     @Test
-    void anOlderReleaseGetsOneProofOfTheFormerSecret() throws IOException {
-        try (PeerNode node = open(1, "new+old");
-                RawPeer older = RawPeer.dial(node)) {
-            byte[] hello = RawPeer.helloOf(2, 1, true);
-            older.preamble().frame(FrameKind.HELLO, hello).readHello();
-            var proof = new Proof("old");
-            older.frame(FrameKind.PROOF, proof.make(DIALLER, hello, older.otherHello()));
-            assertThat(older.expect(FrameKind.PROOF)).isEqualTo(proof.make(ACCEPTOR, hello, older.otherHello()));
-        }
-    }
-
-    @Test
-    void anOlderReleaseWithoutAPasswordIsAskedForNoneWhileTheSecretIsOptional() throws IOException {
+    void aNodeWithoutAPasswordIsAskedForNoneWhileTheSecretIsOptional() throws IOException {
         try (PeerNode node = open(1, "new?");
-                RawPeer older = RawPeer.dial(node)) {
-            older.preamble().hello(2, 1).readHello().frame(FrameKind.PROOF);
-            assertThat(older.other().hasPassword()).isFalse();
-            assertThat(older.expect(FrameKind.PROOF)).isEmpty();
+                RawPeer peer = RawPeer.dial(node)) {
+            peer.preamble().hello(2, 1).readHello().frame(FrameKind.PROOF);
+            assertThat(peer.other().hasPassword()).isFalse();
+            assertThat(peer.expect(FrameKind.PROOF)).isEmpty();
         }
     }
 

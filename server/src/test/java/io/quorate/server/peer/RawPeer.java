@@ -16,6 +16,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.Optional;
 
 /// An end of a connection whose bytes are chosen by the test.
 final class RawPeer implements AutoCloseable {
@@ -98,7 +99,10 @@ final class RawPeer implements AutoCloseable {
                         hasPassword,
                         introduction,
                         use,
-                        Hello.Secrets.UNKNOWN)
+                        hasPassword,
+                        false,
+                        false,
+                        Optional.empty())
                 .encode();
     }
 

@@ -269,7 +269,7 @@ public final class BlockingRequests implements PartitionObserver {
         if (isRecorded && !(reply instanceof Reply.Error) && !state.isLastRun) {
             state.isLastRun = true;
             wait.runs();
-            keyWaits.end(wait, reply); // for an older leader, which tells the request to wait on
+            keyWaits.end(wait, reply); // ends the wait if the last run is told to wait on
             scheduler.wake(request, null);
         } else if (forwarded.stopWaiting(request, reply)) {
             keyWaits.leave(request);

@@ -76,7 +76,7 @@ public record SyncCounts(ShardEnv env, CommitLog log, ReplicaCounts counts) {
                     }));
         }
 
-        /// A leader of an earlier release answers with one number, and so never counts itself.
+        /// An answer that is no pair of numbers is [ReplicaCounts#LOST], or says that no leader has answered.
         private long least(List<Reply> answers) {
             boolean hasLeader = true;
             long least = Long.MAX_VALUE;

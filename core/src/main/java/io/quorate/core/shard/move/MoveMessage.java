@@ -39,7 +39,7 @@ public sealed interface MoveMessage {
     ///
     /// @param bytes the size of the whole span, roughly
     /// @param lastTime in the last piece the highest hybrid time of the source; else 0
-    /// @param watches in the last piece those of the keys that move; else, and from older releases, none
+    /// @param watches in the last piece those of the keys that move; else none
     record Piece(
             RequestId request,
             Move move,
@@ -55,7 +55,7 @@ public sealed interface MoveMessage {
     }
 
     /// @param counts the numbers of keys in all pieces so far
-    /// @param holders the replicas that have synced the last piece; empty before that, and from older releases
+    /// @param holders the replicas that have synced the last piece; empty before that
     record Taken(RequestId request, Status status, SpanRow.Counts counts, List<NodeId> holders)
             implements MoveMessage {}
 
@@ -154,8 +154,7 @@ public sealed interface MoveMessage {
 
     private static List<NodeId> holders(ByteSource source) {
         List<NodeId> holders = new ArrayList<>();
-        for (int left = source.remaining() == 0 ? 0 : source.getCount(NodeId.BYTES); left > 0; left--)
-            holders.add(NodeId.decode(source));
+        for (int left = source.getCount(NodeId.BYTES); left > 0; left--) holders.add(NodeId.decode(source));
         return holders;
     }
 

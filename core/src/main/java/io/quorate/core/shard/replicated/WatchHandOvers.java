@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 
 /// Carries the watches of a partition from a leader that hands over to its successor.
 ///
-/// The message leaves before the controller hears that the leader is ready. If it is lost or late, or the successor is
-/// an older release, the transactions of these watches answer nil.
+/// The message leaves before the controller hears that the leader is ready. If it is lost or late, the transactions of
+/// these watches answer nil.
 public final class WatchHandOvers implements PartitionObserver, PeerService {
     /// Time for which an offer is kept: several times as long as a hand-over may take.
     private static final long OFFER_NANOS = 10_000_000_000L;

@@ -68,8 +68,6 @@ final class ReportBoard {
 
     private PartitionReport current(PartitionId partition, Report its, Learners learners) {
         long metadataIndex = stamps.getOrDefault(its.from(), NONE).metadataIndex();
-        // An older version does not say which learner it means, and is believed.
-        if (metadataIndex == ControlMessage.Reported.UNDATED) return its.report();
         return learners.unknownTo(partition, metadataIndex)
                 .map(learner -> without(learner, its.report()))
                 .orElse(its.report());

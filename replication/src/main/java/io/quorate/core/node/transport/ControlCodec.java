@@ -73,9 +73,7 @@ public final class ControlCodec {
                     sink.putVarint(partition.code());
                     report.encode(sink);
                 });
-                if (reported.metadataIndex() != ControlMessage.Reported.UNDATED || reported.isStopping()) {
-                    sink.putVarint(reported.metadataIndex());
-                }
+                sink.putVarint(reported.metadataIndex());
                 if (reported.isStopping()) sink.putByte(1);
             }
             case ControlMessage.Delayed(long nanos) -> {
@@ -213,7 +211,7 @@ public final class ControlCodec {
                         natural(source),
                         natural(source),
                         reports(source),
-                        metadataIndex(source),
+                        natural(source),
                         source.remaining() > 0 && source.getByte() == 1);
             case DELAYED -> new ControlMessage.Delayed(natural(source));
             case NOTED -> new ControlMessage.Noted(natural(source), natural(source));
@@ -249,11 +247,6 @@ public final class ControlCodec {
         SortedMap<PartitionId, PartitionReport> reports = new TreeMap<>();
         for (int i = 0; i < count; i++) reports.put(partition(source), PartitionReport.decode(source));
         return reports;
-    }
-
-    /// Versions of the first feature level end the message before this field.
-    private static long metadataIndex(ByteSource source) {
-        return source.remaining() > 0 ? natural(source) : ControlMessage.Reported.UNDATED;
     }
 
     private static SortedMap<Integer, Long> ends(ByteSource source) {

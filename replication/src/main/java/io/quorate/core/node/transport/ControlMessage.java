@@ -25,8 +25,7 @@ public sealed interface ControlMessage {
     ///
     /// @param isPassedOn whether a node that does not lead has passed it on; that happens only once
     /// @param seen for a change of a member's state, and for a partition's report on a table, the index of the
-    ///     proposer's metadata: a late proposal must not undo a later one. Empty for other changes, and from older
-    ///     versions
+    ///     proposer's metadata: a late proposal must not undo a later one. Empty for other changes
     record Proposed(Change change, boolean isPassedOn, OptionalLong seen) implements ControlMessage {
         /// The proposal of a node whose metadata has some index.
         public static Proposed of(Change change, long index) {
@@ -54,8 +53,8 @@ public sealed interface ControlMessage {
     /// @param epoch epoch in which the receiver is believed to lead `system`
     /// @param number counts the reports of that process
     /// @param metadataIndex index of the metadata that the sender knows: the replica sets and learners that its
-    ///     reports are about; [#UNDATED] if an older version has sent them
-    /// @param isStopping whether the process is about to stop; older versions skip this field
+    ///     reports are about
+    /// @param isStopping whether the process is about to stop
     record Reported(
             long start,
             long epoch,
@@ -64,20 +63,8 @@ public sealed interface ControlMessage {
             long metadataIndex,
             boolean isStopping)
             implements ControlMessage {
-        public static final long UNDATED = 0;
-
         public Reported {
             reports = Collections.unmodifiableSortedMap(new TreeMap<>(reports));
-        }
-
-        /// Reports of a process that goes on running.
-        public Reported(
-                long start,
-                long epoch,
-                long number,
-                SortedMap<PartitionId, PartitionReport> reports,
-                long metadataIndex) {
-            this(start, epoch, number, reports, metadataIndex, false);
         }
     }
 

@@ -182,14 +182,6 @@ class ReportsTest {
         assertThat(board.reportsBut(Set.of(), learners)).containsEntry(A, caughtUp(learner));
     }
 
-    @Test
-    void aLeaderOfAnOlderVersionIsBelieved() {
-        addLearner();
-        learners.changed(Metadata.EMPTY, known);
-        board.take(ShardId.first(LEADER), reported(1, 1, caughtUp(learner)));
-        assertThat(board.reportsBut(Set.of(), learners)).containsEntry(A, caughtUp(learner));
-    }
-
     private void addLearner() {
         known = HandNode.apply(known, new Change.LearnerAdded(A, learner));
     }
@@ -222,6 +214,6 @@ class ReportsTest {
     private static ControlMessage.Reported reported(long start, long number, PartitionReport report) {
         var reports = new TreeMap<PartitionId, PartitionReport>();
         reports.put(A, report);
-        return new ControlMessage.Reported(start, 5, number, reports, ControlMessage.Reported.UNDATED);
+        return new ControlMessage.Reported(start, 5, number, reports, 1, false);
     }
 }

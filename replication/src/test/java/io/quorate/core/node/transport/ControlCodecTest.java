@@ -36,18 +36,16 @@ class ControlCodecTest {
     private static final NodeId N1 = new NodeId(1);
     private static final NodeId FAR = new NodeId(-7);
     private static final PartitionId PARTITION = new PartitionId(3, 9);
-    private static final ControlMessage DATED_REPORT = new ControlMessage.Reported(1, 2, 3, new TreeMap<>(), 100);
 
     static Stream<ControlMessage> messages() {
         return Stream.concat(
                 messagesOfFixedLength(),
                 Stream.of(
-                        DATED_REPORT,
                         new ControlMessage.Reported(1, 2, 3, new TreeMap<>(), 100, true),
-                        new ControlMessage.Reported(1, 2, 0, new TreeMap<>(), ControlMessage.Reported.UNDATED, true)));
+                        new ControlMessage.Reported(1, 2, 0, new TreeMap<>(), 0, true)));
     }
 
-    /// All messages except for those that end with a field which older versions do not send.
+    /// All messages except for those that end with a field which may be left out.
     static Stream<ControlMessage> messagesOfFixedLength() {
         var reports = new TreeMap<PartitionId, PartitionReport>();
         reports.put(PARTITION, new PartitionReport(5, true, new TreeSet<>(List.of(N1, FAR)), Optional.of(FAR)));
@@ -55,8 +53,8 @@ class ControlCodecTest {
         return Stream.of(
                 new ControlMessage.Proposed(new Change.Leaving(FAR), false, OptionalLong.empty()),
                 new ControlMessage.Proposed(new Change.Established(PARTITION, 4), true, OptionalLong.empty()),
-                new ControlMessage.Reported(2, 7, 1L << 40, reports, ControlMessage.Reported.UNDATED),
-                new ControlMessage.Reported(1, 1, 1, new TreeMap<>(), ControlMessage.Reported.UNDATED),
+                new ControlMessage.Reported(2, 7, 1L << 40, reports, 100, false),
+                new ControlMessage.Reported(1, 1, 1, new TreeMap<>(), 100, false),
                 new ControlMessage.Noted(7, 12),
                 new ControlMessage.HandOver(PARTITION, 6, FAR),
                 new ControlMessage.MarksAsked(3, 8, -9),
@@ -80,10 +78,6 @@ class ControlCodecTest {
         return entries;
     }
 
-    /// A node of the first release would close the connection if it got this message.
-    @Test
-    void onlyNodesOfTheSecondLevelAreAskedForLostEntries() {}
-
     private static DiscardPart discards() {
         var row = new RowKey(new byte[] {6, 1});
         Latest lost = Latest.value(new Stamp(5, new ProcessId(N1, 1)), Optional.empty(), new byte[] {1}, 0);
@@ -104,14 +98,6 @@ class ControlCodecTest {
         assertThatThrownBy(() -> ControlCodec.decode(new ByteSource(found)))
                 .isInstanceOf(MalformedException.class)
                 .hasMessageContaining("partition 131071/16382");
-    }
-
-    @Test
-    void aReportOfAnOlderVersionIsUndated() {
-        byte[] dated = encoded(DATED_REPORT);
-        ControlMessage older = ControlCodec.decode(new ByteSource(dated, 0, dated.length - 1));
-        assertThat(older)
-                .isEqualTo(new ControlMessage.Reported(1, 2, 3, new TreeMap<>(), ControlMessage.Reported.UNDATED));
     }
 
     @ParameterizedTest
