@@ -13,7 +13,6 @@ import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.command.table.Lateness;
 import io.quorate.core.command.table.TableCommands;
 import io.quorate.core.identity.ShardId;
-import io.quorate.core.runtime.Errand;
 import io.quorate.core.runtime.NodeServices;
 import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.script.Libraries;
@@ -73,7 +72,6 @@ import io.quorate.server.tls.Handshakes;
 import io.quorate.server.users.Users;
 import io.quorate.storage.DiskReserve;
 import io.quorate.storage.StoreEstimates;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -352,17 +350,6 @@ final class ShardHost implements Figures {
     /// The way of new clients to this shard.
     Listener.Door door(Handshakes handshakes) {
         return new Listener.Door(loop, handshakes, clients, shard());
-    }
-
-    /// Runs a command for the node itself.
-    void run(String command, Consumer<Reply> then) {
-        Errand.run(
-                shard(),
-                env,
-                Stream.of(command.split(" ", -1))
-                        .map(word -> word.getBytes(StandardCharsets.UTF_8))
-                        .toArray(byte[][]::new),
-                then);
     }
 
     /// The data of the console.

@@ -233,12 +233,6 @@ public final class Key {
         return deadline.bytes()[1] & 0xff;
     }
 
-    /// The slot of a deadline row's key.
-    public static int slotOfDeadline(RowKey deadline) {
-        byte[] row = deadline.bytes();
-        return (row[10] & 0xff) << 8 | row[11] & 0xff;
-    }
-
     /// True if a slot group and a run of slots overlap.
     ///
     /// @param firstSlot the lowest slot of the run

@@ -145,9 +145,4 @@ public final class ScriptCache {
         broughtBytes = 0;
         return all;
     }
-
-    /// Number of scripts.
-    public int size() {
-        return byHash.size();
-    }
 }

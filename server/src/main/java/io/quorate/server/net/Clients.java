@@ -369,11 +369,6 @@ public final class Clients {
         return overflow;
     }
 
-    /// Size of unread replies in files, of clients that keep sending without reading.
-    public long overflowBytes() {
-        return overflow.bytes();
-    }
-
     /// Number of clients with a request that `CLIENT PAUSE` holds back.
     public int pausedCount() {
         return Math.toIntExact(

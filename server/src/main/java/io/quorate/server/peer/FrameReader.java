@@ -52,11 +52,6 @@ final class FrameReader {
         lengthMax = newLengthMax;
     }
 
-    /// True if a frame has arrived only in part.
-    boolean isInside() {
-        return headerBytes > 0;
-    }
-
     /// Reads all bytes of a buffer.
     ///
     /// @throws RefusedException if they are not valid frames: no more may be read

@@ -229,14 +229,6 @@ public final class PeerNetwork implements PeerSender {
         else peer.dialled().send(frame, isUrgent);
     }
 
-    /// The feature level of the process that now receives frames to a node; 0 while it is not connected.
-    public int level(NodeId node) {
-        KnownPeer peer = running().peers.find(node);
-        PeerConnection connection = peer == null ? null : peer.dialled();
-        Hello hello = connection == null ? null : connection.other();
-        return hello == null ? 0 : hello.level();
-    }
-
     /// Ends the connection of a node that has sent an invalid frame.
     void refuse(NodeId from, String why) {
         KnownPeer peer = running().peers.find(from);

@@ -191,10 +191,6 @@ public final class LeaderlessPartition implements LeaderlessCopy {
         return replica == null ? 0 : replica.latestTime();
     }
 
-    String nameOf(NodeId node) {
-        return map.nameOf(node);
-    }
-
     /// The replica; empty while this node has no part in the partition.
     public Optional<QuorumReplica> running() {
         return Optional.ofNullable(replica);

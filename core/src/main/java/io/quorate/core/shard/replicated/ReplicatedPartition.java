@@ -125,11 +125,6 @@ public final class ReplicatedPartition implements HostedReplica {
         return replica;
     }
 
-    /// The leader, as far as this node knows.
-    public Optional<NodeId> leader() {
-        return replica.leader();
-    }
-
     /// True if this replica leads and serves requests.
     public boolean isServing() {
         return log.epoch() > 0;
