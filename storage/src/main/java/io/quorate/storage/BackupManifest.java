@@ -2,6 +2,7 @@ package io.quorate.storage;
 
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.time.HybridTime;
+import io.quorate.core.wire.Digests;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -16,7 +17,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 
 /// The manifest of a backup: the last record in it, and each file with its size and checksum.
 ///
@@ -187,8 +187,6 @@ public record BackupManifest(
     }
 
     private static int crcOf(String text) {
-        var crc = new CRC32C();
-        crc.update(text.getBytes(StandardCharsets.ISO_8859_1));
-        return (int) crc.getValue();
+        return Digests.crc32c(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 }

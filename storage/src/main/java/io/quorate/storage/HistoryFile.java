@@ -3,6 +3,7 @@ package io.quorate.storage;
 import io.quorate.core.control.FolderRecord;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import io.quorate.core.wire.Digests;
 import io.quorate.core.wire.MalformedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -92,8 +93,6 @@ public final class HistoryFile {
     }
 
     private static int checksum(byte[] file) {
-        var crc = new CRC32C();
-        crc.update(file, Integer.BYTES, file.length - Integer.BYTES);
-        return (int) crc.getValue();
+        return Digests.crc32c(file, Integer.BYTES, file.length - Integer.BYTES);
     }
 }

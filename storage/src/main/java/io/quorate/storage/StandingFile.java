@@ -3,6 +3,7 @@ package io.quorate.storage;
 import io.quorate.core.control.Standing;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import io.quorate.core.wire.Digests;
 import io.quorate.core.wire.MalformedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -47,7 +48,7 @@ public final class StandingFile {
             var source = new ByteSource(Files.readAllBytes(file));
             int checksum = source.getInt();
             byte[] standing = source.getBytes(source.remaining());
-            if (checksum != checksum(standing)) throw new MalformedException("its checksum is wrong");
+            if (checksum != Digests.crc32c(standing)) throw new MalformedException("its checksum is wrong");
             return Optional.of(Standing.decode(new ByteSource(standing)));
         } catch (NoSuchFileException _) {
             return Optional.empty();
@@ -67,10 +68,7 @@ public final class StandingFile {
         var sink = new ByteSink(BYTES_AT_FIRST);
         sink.putInt(0);
         standing.encode(sink);
-        byte[] bytes = sink.toByteArray();
-        var crc = new CRC32C();
-        crc.update(bytes, Integer.BYTES, bytes.length - Integer.BYTES);
-        sink.setInt(0, (int) crc.getValue());
+        sink.setInt(0, Digests.crc32c(sink.array(), Integer.BYTES, sink.size() - Integer.BYTES));
         Path file = folder.resolve(NEW_NAME);
         try (FileChannel channel = FileChannel.open(
                 file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
@@ -80,11 +78,5 @@ public final class StandingFile {
         }
         Files.move(file, folder.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
         DataFolder.sync(folder);
-    }
-
-    private static int checksum(byte[] bytes) {
-        var crc = new CRC32C();
-        crc.update(bytes);
-        return (int) crc.getValue();
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.core.commitlog;
 
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
-import java.util.zip.CRC32C;
+import io.quorate.core.wire.Digests;
 import org.jspecify.annotations.Nullable;
 
 /// The header of a batch.
@@ -83,8 +83,6 @@ record BatchHeader(int crc, int length, long segment, long firstLsn, int recordC
 
     /// The correct checksum for a batch with this length.
     static int checksum(byte[] array, int at, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(array, at + LENGTH_AT, length - LENGTH_AT);
-        return (int) crc.getValue();
+        return Digests.crc32c(array, at + LENGTH_AT, length - LENGTH_AT);
     }
 }

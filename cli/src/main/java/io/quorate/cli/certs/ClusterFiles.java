@@ -1,13 +1,11 @@
 package io.quorate.cli.certs;
 
 import com.typesafe.config.ConfigUtil;
+import io.quorate.core.wire.Digests;
 import io.quorate.server.authority.WholeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.stream.Stream;
 
 /// The files beside the certificates that a cluster with users starts from. Existing ones stay as they are.
@@ -39,16 +37,8 @@ record ClusterFiles(CertsFolder folder) {
     private String user(String name, String commands) throws IOException {
         String password = CertsFolder.newSecret();
         WholeFile.writeSecret(password(name), password + "\n");
-        return "user " + name + " on #" + hash(password) + " ~* &* " + commands + "\n";
-    }
-
-    private static String hash(String password) {
-        try {
-            var digest = MessageDigest.getInstance("SHA-256");
-            return HexFormat.of().formatHex(digest.digest(password.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
-        }
+        String hash = Digests.sha256Hex(password.getBytes(StandardCharsets.UTF_8));
+        return "user " + name + " on #" + hash + " ~* &* " + commands + "\n";
     }
 
     /// Writes the settings file of a node, unless it exists.

@@ -1,22 +1,14 @@
 package io.quorate.cli.migration;
 
+import io.quorate.core.wire.Digests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /// 64 bits of SHA-256 over a sequence of texts and numbers.
 final class Digest {
-    private final MessageDigest sha = algorithm("SHA-256");
+    private final MessageDigest sha = Digests.sha256();
     private final ByteBuffer number = ByteBuffer.allocate(Long.BYTES);
-
-    static MessageDigest algorithm(String name) {
-        try {
-            return MessageDigest.getInstance(name);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java runtime has " + name, impossible);
-        }
-    }
 
     Digest add(long value) {
         sha.update(number.putLong(0, value).array());

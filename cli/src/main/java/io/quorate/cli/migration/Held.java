@@ -1,8 +1,8 @@
 package io.quorate.cli.migration;
 
+import io.quorate.core.wire.Digests;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,7 +23,7 @@ record Held(String key, Content content, String payload) {
 
     /// The digest of the payload, as a script computes it.
     String sha1() {
-        return HexFormat.of().formatHex(Digest.algorithm("SHA-1").digest(Export.bytes(payload)));
+        return Digests.sha1Hex(Export.bytes(payload));
     }
 
     /// Reads keys of any size, some at a time.

@@ -5,6 +5,7 @@ import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.User;
+import io.quorate.core.wire.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -112,7 +113,7 @@ public final class Account {
     ///
     /// @param password empty for `nopass`
     public Account withOnlyPassword(byte[] password) {
-        List<String> only = password.length == 0 ? List.of() : List.of(AccountDraft.hashOf(password));
+        List<String> only = password.length == 0 ? List.of() : List.of(Digests.sha256Hex(password));
         return new Account(name(), isOn, only.isEmpty(), skipsSanitizing, only, selectors());
     }
 
@@ -175,7 +176,7 @@ public final class Account {
 
     /// True if the password is one of the user's, or the user needs none. The time says nothing about the hashes.
     public boolean hasPassword(byte[] password) {
-        byte[] given = Words.bytes(AccountDraft.hashOf(password));
+        byte[] given = Words.bytes(Digests.sha256Hex(password));
         boolean isKnown = needsNoPassword;
         for (String hash : hashes) isKnown |= MessageDigest.isEqual(given, Words.bytes(hash));
         return isKnown;

@@ -1,9 +1,7 @@
 package io.quorate.core.acl;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.quorate.core.wire.Digests;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -36,15 +34,6 @@ final class AccountDraft {
         List<Selector> selectors = from.selectors();
         root = new Selector.Draft(selectors.getFirst());
         others = new ArrayList<>(selectors.subList(1, selectors.size()));
-    }
-
-    /// SHA-256 of a password, in hexadecimal.
-    static String hashOf(byte[] password) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(password));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java has SHA-256", impossible);
-        }
     }
 
     /// @param index place of the rule's first word among those that were given
@@ -98,9 +87,9 @@ final class AccountDraft {
     private void applyWithValue(String rule) {
         String value = rule.substring(1);
         switch (rule.charAt(0)) {
-            case '>' -> addPassword(hashOf(Words.bytes(value)));
+            case '>' -> addPassword(Digests.sha256Hex(Words.bytes(value)));
             case '#' -> addPassword(checked(value));
-            case '<' -> removePassword(hashOf(Words.bytes(value)));
+            case '<' -> removePassword(Digests.sha256Hex(Words.bytes(value)));
             case '!' -> removePassword(checked(value));
             case '(' -> addSelector(value.substring(0, value.length() - 1));
             default -> root.apply(rule, isOtherName);

@@ -9,6 +9,7 @@ import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
 import io.quorate.core.store.Transaction;
+import io.quorate.core.wire.Digests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -456,10 +457,7 @@ public final class Execution {
     /// A random number, uniform over all 64-bit numbers (SplitMix64: Steele, Lea and Flood 2014).
     public long random() {
         randomState += 0x9E3779B97F4A7C15L;
-        long mixed = randomState;
-        mixed = (mixed ^ mixed >>> 30) * 0xBF58476D1CE4E5B9L;
-        mixed = (mixed ^ mixed >>> 27) * 0x94D049BB133111EBL;
-        return mixed ^ mixed >>> 31;
+        return Digests.mixed(randomState);
     }
 
     /// Has this run and its parts go through an interceptor.

@@ -8,8 +8,8 @@ import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.wire.ByteSink;
+import io.quorate.core.wire.Digests;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class Prebuilt {
     /// A digest of all that a command builds its value from: its arguments, the heads of its keys, and the run's
     /// changes to their elements. The stored elements are reserved.
     public static String inputsOf(Execution execution, List<Key> keys) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.sha256();
         Transaction transaction = execution.transaction();
         transaction.require(keys);
         for (byte[] argument : execution.arguments()) add(digest, 0, argument);
@@ -68,14 +68,6 @@ public final class Prebuilt {
         sink.putInt(bytes.length);
         digest.update(sink.array(), 0, sink.size());
         digest.update(bytes);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every Java has SHA-256", missing);
-        }
     }
 
     // ---- For the run ----

@@ -3,10 +3,8 @@ package io.quorate.core.once;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.partition.KeyHash;
+import io.quorate.core.wire.Digests;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Locale;
 
 /// Tells the requests apart that come with one token. The result is stored, so it never changes.
@@ -25,17 +23,9 @@ public final class Fingerprint {
         add(arguments.length);
         add(name);
         int next = 1;
-        if (isEval) add(sha1(arguments[next++]));
+        if (isEval) add(Digests.sha1Hex(arguments[next++]));
         else if (name.equals("evalsha")) add(Errors.quoted(arguments[next++]).toLowerCase(Locale.ROOT));
         for (; next < arguments.length; next++) add(KeyHash.of(arguments[next]));
-    }
-
-    private static String sha1(byte[] script) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(script));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java has SHA-1", impossible);
-        }
     }
 
     private void add(String word) {

@@ -4,13 +4,13 @@ import io.quorate.core.control.Metadata;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import io.quorate.core.wire.Digests;
 import io.quorate.core.wire.MalformedException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
-import java.util.zip.CRC32C;
 
 /// The description of a backup in an object store. It is written last, so a backup that has one is complete.
 ///
@@ -106,7 +106,7 @@ public record Inventory(
         for (Copy copy : copies) copy.encode(sink);
         sink.putVarint(leftOut.size());
         leftOut.forEach(sink::putText);
-        sink.putInt(crcOf(sink.array(), sink.size()));
+        sink.putInt(Digests.crc32c(sink.array(), 0, sink.size()));
         return sink.toByteArray();
     }
 
@@ -119,7 +119,7 @@ public record Inventory(
             throw new MalformedException("it is that of a folder: copy the folder to a disk, and restore from there");
         if (!head.startsWith(HEAD) || end < start) throw new MalformedException("it is not that of a backup");
         if (!head.endsWith(VERSION)) throw new MalformedException("it was written by a newer release: use that one");
-        if (new ByteSource(bytes, end, Integer.BYTES).getInt() != crcOf(bytes, end))
+        if (new ByteSource(bytes, end, Integer.BYTES).getInt() != Digests.crc32c(bytes, 0, end))
             throw new MalformedException("its checksum does not match");
 
         var source = new ByteSource(bytes, start, end - start);
@@ -134,11 +134,5 @@ public record Inventory(
         Optional<Metadata> cluster =
                 metadata.length == 0 ? Optional.empty() : Optional.of(Metadata.decode(new ByteSource(metadata)));
         return new Inventory(id, madeMillis, cluster, files, copies, leftOut);
-    }
-
-    private static int crcOf(byte[] bytes, int length) {
-        var crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
     }
 }

@@ -2,12 +2,10 @@ package io.quorate.core.script;
 
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Refusal;
+import io.quorate.core.wire.Digests;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.EnumSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -87,11 +85,7 @@ public record Script(String hash, byte[] source, byte[] code, Optional<Set<Flag>
 
     /// The SHA-1 of some bytes, 40 hexadecimal digits in lower case.
     public static String hash(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(bytes));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java has SHA-1", impossible);
-        }
+        return Digests.sha1Hex(bytes);
     }
 
     /// The hash that a client names, in any case; empty if the argument has another length.

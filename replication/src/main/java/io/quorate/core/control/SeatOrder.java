@@ -1,5 +1,6 @@
 package io.quorate.core.control;
 
+import io.quorate.core.wire.Digests;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.stream.IntStream;
@@ -101,11 +102,8 @@ final class SeatOrder {
                 .toArray();
     }
 
-    /// The finalizer of SplitMix64 (Steele, Lea and Flood 2014), which spreads neighbouring values.
+    /// One step of SplitMix64 (Steele, Lea and Flood 2014), which spreads neighbouring values.
     static long mixed(long value) {
-        long z = value + 0x9E3779B97F4A7C15L;
-        z = (z ^ z >>> 30) * 0xBF58476D1CE4E5B9L;
-        z = (z ^ z >>> 27) * 0x94D049BB133111EBL;
-        return z ^ z >>> 31;
+        return Digests.mixed(value + 0x9E3779B97F4A7C15L);
     }
 }

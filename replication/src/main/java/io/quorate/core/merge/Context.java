@@ -3,10 +3,10 @@ package io.quorate.core.merge;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import io.quorate.core.wire.Digests;
 import io.quorate.core.wire.MalformedException;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// The values that a client was shown, so that its next write replaces exactly those.
@@ -44,7 +44,7 @@ public final class Context {
     public byte[] encode() {
         var sink = new ByteSink(CHECKSUM_BYTES + shown.length * (Stamp.BYTES_MIN + 1));
         for (Stamp stamp : shown) stamp.encode(sink);
-        sink.putInt(checksum(sink.array(), sink.size()));
+        sink.putInt(Digests.crc32c(sink.array(), 0, sink.size()));
         return Base64.getUrlEncoder().withoutPadding().encode(sink.toByteArray());
     }
 
@@ -54,7 +54,7 @@ public final class Context {
     public static Context decode(byte[] text) {
         byte[] bytes = bytes(text);
         int length = bytes.length - CHECKSUM_BYTES;
-        if (length < 0 || new ByteSource(bytes, length, CHECKSUM_BYTES).getInt() != checksum(bytes, length)) {
+        if (length < 0 || new ByteSource(bytes, length, CHECKSUM_BYTES).getInt() != Digests.crc32c(bytes, 0, length)) {
             throw new MalformedException("not a context, or one that was changed");
         }
         var source = new ByteSource(bytes, 0, length);
@@ -78,12 +78,6 @@ public final class Context {
         } catch (IllegalArgumentException e) {
             throw new MalformedException("not a context: " + e.getMessage());
         }
-    }
-
-    private static int checksum(byte[] bytes, int length) {
-        var crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
     }
 
     @Override

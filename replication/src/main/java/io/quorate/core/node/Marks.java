@@ -10,6 +10,7 @@ import io.quorate.core.node.transport.ControlMessage;
 import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.rpc.PeerCalls;
 import io.quorate.core.rpc.RequestId;
+import io.quorate.core.wire.Digests;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -101,17 +102,10 @@ final class Marks {
     private static long sum(SortedMap<Integer, Long> ends) {
         long sum = ends.size();
         for (Map.Entry<Integer, Long> end : ends.entrySet()) {
-            sum = mixed(sum * 31 + end.getKey());
-            sum = mixed(sum * 31 + end.getValue());
+            sum = Digests.mixed(sum * 31 + end.getKey());
+            sum = Digests.mixed(sum * 31 + end.getValue());
         }
         return sum;
-    }
-
-    /// The finishing steps of SplitMix64 (Steele, Lea and Flood 2014).
-    private static long mixed(long value) {
-        long mixed = (value ^ value >>> 30) * 0xBF58476D1CE4E5B9L;
-        mixed = (mixed ^ mixed >>> 27) * 0x94D049BB133111EBL;
-        return mixed ^ mixed >>> 31;
     }
 
     // ---- Answering ----

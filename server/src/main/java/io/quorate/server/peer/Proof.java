@@ -1,8 +1,8 @@
 package io.quorate.server.peer;
 
+import io.quorate.core.wire.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.InvalidKeyException;
-import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -38,7 +38,7 @@ final class Proof {
     byte[] make(PeerConnection.Role prover, byte[] dialler, byte[] acceptor) {
         // Digests have a fixed length, so that the boundary between the two messages is unambiguous.
         byte[] role = {(byte) (prover == PeerConnection.Role.DIALLER ? 'D' : 'A')};
-        return of(role, digest(dialler), digest(acceptor));
+        return of(role, Digests.sha256().digest(dialler), Digests.sha256().digest(acceptor));
     }
 
     /// The HMAC of some parts in a row.
@@ -50,14 +50,6 @@ final class Proof {
             return mac.doFinal();
         } catch (NoSuchAlgorithmException | InvalidKeyException impossible) {
             throw new AssertionError("every JDK has " + ALGORITHM, impossible);
-        }
-    }
-
-    private static byte[] digest(byte[] bytes) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new AssertionError("every JDK has SHA-256", impossible);
         }
     }
 }

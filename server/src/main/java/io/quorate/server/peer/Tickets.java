@@ -3,6 +3,7 @@ package io.quorate.server.peer;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import io.quorate.core.wire.Digests;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.server.log.NodeLog;
 import java.io.IOException;
@@ -65,7 +66,7 @@ final class Tickets {
 
     private void read(byte[] bytes) {
         int length = bytes.length - Integer.BYTES;
-        if (length < 0 || ByteBuffer.wrap(bytes).getInt(length) != checksum(Arrays.copyOf(bytes, length)))
+        if (length < 0 || ByteBuffer.wrap(bytes).getInt(length) != Digests.crc32c(bytes, 0, length))
             throw new MalformedException("its checksum is wrong");
         var source = new ByteSource(bytes);
         seed = source.getBytes(Proof.BYTES);
@@ -120,7 +121,7 @@ final class Tickets {
         });
         sink.putVarint(holders.size());
         holders.forEach(holder -> holder.encode(sink));
-        sink.putInt(checksum(sink.toByteArray()));
+        sink.putInt(Digests.crc32c(sink.toByteArray()));
         try {
             replace(ByteBuffer.wrap(sink.toByteArray()));
             isStored = true;
@@ -143,11 +144,5 @@ final class Tickets {
         try (var folder = FileChannel.open(file.toAbsolutePath().getParent())) {
             folder.force(true);
         }
-    }
-
-    private static int checksum(byte[] bytes) {
-        var crc = new CRC32C();
-        crc.update(bytes);
-        return (int) crc.getValue();
     }
 }

@@ -7,9 +7,9 @@ import io.quorate.core.shard.slots.FeedMap.Site;
 import io.quorate.core.store.FeedRows.Place;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import io.quorate.core.wire.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
-import java.util.zip.CRC32C;
 
 /// A reader's place in a feed. Clients see it as hexadecimal text with a checksum.
 ///
@@ -46,9 +46,7 @@ record Cursor(long id, int feed, int table, Place place) {
     }
 
     private static int checksum(byte[] bytes) {
-        var crc = new CRC32C();
-        crc.update(bytes, 0, CHECKED_BYTES);
-        return (int) crc.getValue();
+        return Digests.crc32c(bytes, 0, CHECKED_BYTES);
     }
 
     String text() {

@@ -5,6 +5,7 @@ import io.quorate.core.control.PartitionId;
 import io.quorate.core.log.Position;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import io.quorate.core.wire.Digests;
 import io.quorate.core.wire.MalformedException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,7 +13,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.zip.CRC32C;
 
 /// A session as clients carry it: URL-safe Base64 of these bytes. Several tokens may be joined by dots.
 ///
@@ -55,7 +55,7 @@ public record SessionToken(long origin, long tablesIndex, SortedMap<Integer, Ses
             encode(each.getValue(), sink);
         }
         byte[] body = sink.toByteArray();
-        sink.putInt(checksum(body, body.length));
+        sink.putInt(Digests.crc32c(body));
         return Base64.getUrlEncoder().withoutPadding().encode(sink.toByteArray());
     }
 
@@ -65,12 +65,6 @@ public record SessionToken(long origin, long tablesIndex, SortedMap<Integer, Ses
             sink.putVarint(2 * point.epoch() + (point.isCommitted() ? 1 : 0));
             sink.putVarint(point.position().offset());
         }
-    }
-
-    private static int checksum(byte[] bytes, int length) {
-        var crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
     }
 
     /// Reads one token, or several that are joined by dots.
@@ -100,7 +94,7 @@ public record SessionToken(long origin, long tablesIndex, SortedMap<Integer, Ses
 
     private static SessionToken decodeOne(byte[] bytes) {
         int length = bytes.length - Integer.BYTES;
-        check(length > 0 && new ByteSource(bytes, length, Integer.BYTES).getInt() == checksum(bytes, length));
+        check(length > 0 && new ByteSource(bytes, length, Integer.BYTES).getInt() == Digests.crc32c(bytes, 0, length));
         var source = new ByteSource(bytes, 0, length);
         check(source.getByte() == VERSION);
         SortedMap<Integer, SessionMark> marks = new TreeMap<>();
