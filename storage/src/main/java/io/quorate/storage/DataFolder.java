@@ -10,7 +10,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -224,10 +223,10 @@ public final class DataFolder implements AutoCloseable {
             Files.createDirectories(homeOf(folder, shard).resolve("rows"));
             Path mark = homeOf(folder, shard).resolve("rows").resolve(SHARD_MARK);
             if (Files.notExists(mark)) Files.createFile(mark);
-            sync(homeOf(folder, shard).resolve("rows"));
-            sync(homeOf(folder, shard));
+            SyncedFiles.syncFolder(homeOf(folder, shard).resolve("rows"));
+            SyncedFiles.syncFolder(homeOf(folder, shard));
         }
-        if (count > 1) sync(folder.resolve(SHARDS));
+        if (count > 1) SyncedFiles.syncFolder(folder.resolve(SHARDS));
     }
 
     /// Has every later start need the files of so many shards. Durable when the call returns.
@@ -237,15 +236,7 @@ public final class DataFolder implements AutoCloseable {
 
     private void writeShardCount(int count) throws IOException {
         makeShards(count);
-        Path file = folder.resolve(SHARD_COUNT + ".new");
-        Files.writeString(
-                file,
-                count + "\n",
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.SYNC);
-        Files.move(file, folder.resolve(SHARD_COUNT), StandardCopyOption.ATOMIC_MOVE);
-        sync(folder);
+        new NoteFile(folder, SHARD_COUNT).write(count + "\n");
     }
 
     /// A shard that began anew would have forgotten its promises to leaders.
@@ -315,7 +306,7 @@ public final class DataFolder implements AutoCloseable {
         if (version < FORMAT_VERSION && !isDamaged) markCurrent();
         Files.createDirectories(log());
         Files.createDirectories(rows());
-        sync(folder);
+        SyncedFiles.syncFolder(folder);
     }
 
     private @Nullable String format() throws IOException {
@@ -351,26 +342,9 @@ public final class DataFolder implements AutoCloseable {
 
     /// Writes the file FORMAT atomically: after a crash the folder must still be recognized as Quorate's.
     private void writeFormat(String text) throws IOException {
-        Path file = folder.resolve(NEW_FORMAT);
-        try (FileChannel channel = FileChannel.open(
-                file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            channel.write(ascii(text + "\n"));
-            channel.force(true);
-        }
-        Files.move(file, folder.resolve(FORMAT), StandardCopyOption.ATOMIC_MOVE);
-        sync(folder);
+        new NoteFile(folder, FORMAT).write(text + "\n");
         Path parent = folder.toAbsolutePath().getParent();
-        if (parent != null) sync(parent);
-    }
-
-    static void sync(Path folder) throws IOException {
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
-    }
-
-    private static ByteBuffer ascii(String text) {
-        return ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
+        if (parent != null) SyncedFiles.syncFolder(parent);
     }
 
     private static String text(FileChannel channel) throws IOException {

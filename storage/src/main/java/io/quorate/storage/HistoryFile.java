@@ -79,7 +79,7 @@ public final class HistoryFile {
             channel.force(true);
         }
         Files.move(file, folder.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
-        DataFolder.sync(folder);
+        SyncedFiles.syncFolder(folder);
     }
 
     private static long birth(Path file) throws IOException {

@@ -5,8 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /// A small text file in a data folder. A crash leaves its old or its new content. All calls block on the disk.
@@ -22,15 +20,11 @@ public record NoteFile(Path folder, String name) {
 
     /// Replaces the file. Returns once the new content is durable.
     public void write(String text) throws IOException {
-        Path file = folder.resolve(name + ".new");
-        Files.writeString(
-                file, text, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
-        Files.move(file, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-        DataFolder.sync(folder);
+        SyncedFiles.replace(folder.resolve(name), folder.resolve(name + ".new"), text.getBytes(StandardCharsets.UTF_8));
     }
 
     /// Deletes the file for good, if it exists.
     public void delete() throws IOException {
-        if (Files.deleteIfExists(folder.resolve(name))) DataFolder.sync(folder);
+        if (Files.deleteIfExists(folder.resolve(name))) SyncedFiles.syncFolder(folder);
     }
 }

@@ -2,11 +2,9 @@ package io.quorate.storage;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 
 /// The file `ORIGIN` in a restored data folder: the random number by which a single node knows its session tokens.
@@ -19,15 +17,8 @@ public final class OriginFile {
 
     /// Stores a new number. The caller syncs the folder.
     static void draw(Path folder) throws IOException {
-        Path file = folder.resolve(NAME);
-        Files.write(
-                file,
-                ByteBuffer.allocate(Long.BYTES)
-                        .putLong(new SecureRandom().nextLong())
-                        .array());
-        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
+        long number = new SecureRandom().nextLong();
+        SyncedFiles.write(folder.resolve(NAME), ByteBuffer.allocate(Long.BYTES).putLong(number).array());
     }
 
     /// The number; 0 in a folder that was never restored. An unreadable file gives a new number, which is always

@@ -128,7 +128,7 @@ public final class Rejoining {
             if (Files.exists(folder.resolve(name)) && Files.notExists(aside.resolve(name)))
                 Files.move(folder.resolve(name), aside.resolve(name));
         }
-        DataFolder.sync(aside);
+        SyncedFiles.syncFolder(aside);
         Files.createDirectories(folder.resolve("log"));
         Files.createDirectories(folder.resolve("rows"));
         DataFolder.makeShards(folder, shardCount);
@@ -140,7 +140,7 @@ public final class Rejoining {
                 .write(Standing.first(new NodeId(new SecureRandom().nextLong(1, Long.MAX_VALUE)))
                         .belonging(cluster));
         Files.delete(folder.resolve(DAMAGED));
-        DataFolder.sync(folder);
+        SyncedFiles.syncFolder(folder);
         return Optional.of(aside);
     }
 

@@ -83,7 +83,7 @@ public final class Restore {
     /// Makes a folder with all rows and files that of a node.
     private static void complete(Path target) throws IOException, UnusableStoreException {
         OriginFile.draw(target);
-        BackupFiles.syncFolder(target);
+        SyncedFiles.syncFolder(target);
         DataFolder.take(target).close();
     }
 
@@ -131,7 +131,7 @@ public final class Restore {
         try {
             copyRows(backup.resolve(Backup.ROWS), manifest, rows);
             requireWhole(rows, manifest);
-            BackupFiles.syncFolder(rows);
+            SyncedFiles.syncFolder(rows);
             for (BackupManifest.File extra : manifest.extras()) copy(backup, extra, target);
             complete(target);
         } catch (IOException | UnusableStoreException failure) {

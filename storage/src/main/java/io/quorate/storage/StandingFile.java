@@ -6,13 +6,9 @@ import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.Digests;
 import io.quorate.core.wire.MalformedException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
@@ -69,14 +65,6 @@ public final class StandingFile {
         sink.putInt(0);
         standing.encode(sink);
         sink.setInt(0, Digests.crc32c(sink.array(), Integer.BYTES, sink.size() - Integer.BYTES));
-        Path file = folder.resolve(NEW_NAME);
-        try (FileChannel channel = FileChannel.open(
-                file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            ByteBuffer all = ByteBuffer.wrap(sink.toByteArray());
-            while (all.hasRemaining()) channel.write(all);
-            channel.force(true);
-        }
-        Files.move(file, folder.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
-        DataFolder.sync(folder);
+        SyncedFiles.replace(folder.resolve(NAME), folder.resolve(NEW_NAME), sink.toByteArray());
     }
 }

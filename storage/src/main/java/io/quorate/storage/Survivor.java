@@ -226,7 +226,7 @@ public final class Survivor {
     private OptionalLong finish(Metadata first) throws IOException {
         for (int shard = 0; shard < stores.size(); shard++) {
             for (Path segment : BackupFiles.list(folder.log(shard))) BackupFiles.delete(segment);
-            BackupFiles.syncFolder(folder.log(shard));
+            SyncedFiles.syncFolder(folder.log(shard));
         }
         afterStep.run();
         Member founder = first.members().takingPart().getFirst();

@@ -75,7 +75,7 @@ final class UnfinishedBackup implements AutoCloseable {
         var applied = RocksDatabase.verifyAlone(rows());
         List<BackupManifest.File> files = new ArrayList<>();
         for (Path file : BackupFiles.list(rows())) files.add(BackupFiles.check(file));
-        BackupFiles.syncFolder(rows());
+        SyncedFiles.syncFolder(rows());
         var manifest = new BackupManifest(
                 applied,
                 Instant.now(),
@@ -85,11 +85,11 @@ final class UnfinishedBackup implements AutoCloseable {
                 leftOut);
         BackupFiles.write(folder.resolve(BackupManifest.NAME), manifest.encode());
         PrivateFolder.closeAll(folder);
-        BackupFiles.syncFolder(folder);
+        SyncedFiles.syncFolder(folder);
         Files.move(folder, target, StandardCopyOption.ATOMIC_MOVE);
         Files.deleteIfExists(target.resolve(FolderLock.NAME));
-        BackupFiles.syncFolder(target);
-        BackupFiles.syncFolder(parent);
+        SyncedFiles.syncFolder(target);
+        SyncedFiles.syncFolder(parent);
         return manifest;
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.server.config;
 
+import io.quorate.storage.SyncedFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -83,9 +84,7 @@ final class SettingsRewrite {
         } finally {
             Files.deleteIfExists(next);
         }
-        try (var folder = FileChannel.open(file.getParent())) {
-            folder.force(true);
-        }
+        SyncedFiles.syncFolder(file.resolveSibling(""));
     }
 
     private String text() throws IOException {

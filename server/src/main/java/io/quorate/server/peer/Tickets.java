@@ -6,19 +6,16 @@ import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.Digests;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.server.log.NodeLog;
+import io.quorate.storage.SyncedFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -123,26 +120,12 @@ final class Tickets {
         holders.forEach(holder -> holder.encode(sink));
         sink.putInt(Digests.crc32c(sink.toByteArray()));
         try {
-            replace(ByteBuffer.wrap(sink.toByteArray()));
+            var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+            SyncedFiles.replace(file, file.resolveSibling("TICKETS.new"), sink.toByteArray(), ownerOnly);
             isStored = true;
         } catch (IOException failure) {
             NodeLog.warn("peer.tickets-unsaved", "file", file, "why", failure);
         }
         return isStored;
-    }
-
-    private void replace(ByteBuffer content) throws IOException {
-        Path next = file.resolveSibling("TICKETS.new");
-        try (var channel = FileChannel.open(
-                next,
-                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-            while (content.hasRemaining()) channel.write(content);
-            channel.force(true);
-        }
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-        try (var folder = FileChannel.open(file.toAbsolutePath().getParent())) {
-            folder.force(true);
-        }
     }
 }

@@ -41,7 +41,7 @@
 /// node's certificate from a client's. [PeerSecrets] has the secrets behind the proofs, and
 /// [PeerGate] says what else a proof may contain, and which proof is enough for a member and for a new node.
 ///
-/// May use `config`, `core`, `guard`, `log`, `net` and `tls`. Used by the node.
+/// May use `config`, `core`, `guard`, `log`, `net`, `storage` and `tls`. Used by the node.
 ///
 /// Holds: everything behind the bridge runs on the event loop of
 /// the connections, and nothing blocks; the frames of one process arrive in order, but for heartbeats, and none

@@ -5,14 +5,12 @@ import io.quorate.core.rdb.FunctionDump;
 import io.quorate.core.script.Libraries;
 import io.quorate.server.log.NodeLog;
 import io.quorate.storage.DataFolder;
+import io.quorate.storage.SyncedFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 
 /// The file `FUNCTIONS` in the data folder: the version of the libraries, then their dump, which has a checksum.
@@ -66,21 +64,11 @@ public final class LibraryFile {
     ///
     /// @return false if they cannot be written; the first of successive failures is logged
     public boolean write(long version, byte[] dump) {
-        Path next = file.resolveSibling("FUNCTIONS.next");
         ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES + dump.length)
                 .putLong(version)
-                .put(dump)
-                .flip();
+                .put(dump);
         try {
-            try (var channel = FileChannel.open(
-                    next, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-                while (bytes.hasRemaining()) channel.write(bytes);
-                channel.force(true);
-            }
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            try (var folder = FileChannel.open(file.toAbsolutePath().getParent())) {
-                folder.force(true);
-            }
+            SyncedFiles.replace(file, file.resolveSibling("FUNCTIONS.next"), bytes.array());
             hasFailed = false;
         } catch (IOException failure) {
             if (!hasFailed) NodeLog.warn("functions.unsaved", "why", failure, "effect", "a restart loses their change");

@@ -17,13 +17,10 @@ import io.quorate.server.config.ConfigurationException;
 import io.quorate.server.config.Keys;
 import io.quorate.server.config.UserKeys;
 import io.quorate.server.config.UserLine;
+import io.quorate.storage.SyncedFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -226,17 +223,9 @@ public final class UserFile {
                 ".next",
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try {
-            try (var channel = FileChannel.open(next, StandardOpenOption.WRITE)) {
-                ByteBuffer bytes = ByteBuffer.wrap(content);
-                while (bytes.hasRemaining()) channel.write(bytes);
-                channel.force(true);
-            }
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            SyncedFiles.replace(file, next, content);
         } finally {
             Files.deleteIfExists(next);
-        }
-        try (var folder = FileChannel.open(file.getParent())) {
-            folder.force(true);
         }
     }
 }

@@ -1,11 +1,10 @@
 package io.quorate.server.users;
 
 import io.quorate.server.log.NodeLog;
+import io.quorate.storage.SyncedFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /// The empty file `USERS` in the data folder: the node has seen that its cluster has users.
 ///
@@ -30,12 +29,8 @@ final class UsersMark {
     void set() {
         if (isSet) return;
         try {
-            try (var channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-                channel.force(true);
-            }
-            try (var channel = FileChannel.open(folder)) {
-                channel.force(true);
-            }
+            SyncedFiles.write(file, new byte[0]);
+            SyncedFiles.syncFolder(folder);
             isSet = true;
         } catch (IOException failure) {
             NodeLog.error("users.unmarked", "why", failure, "effect", "after a crash requirepass may count again");
