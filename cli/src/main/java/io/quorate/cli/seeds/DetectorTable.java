@@ -5,12 +5,8 @@ import io.quorate.sim.membership.DetectorTrial;
 import io.quorate.sim.membership.DetectorTrial.Figures;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /// Prints the accuracy and the cost of the failure detector for several thresholds and heartbeat intervals, in
 /// simulated time. The default configuration is chosen from this table.
@@ -36,7 +32,9 @@ public final class DetectorTable {
 
     /// Prints the table, which is the same every time until the code changes.
     public void run() throws InterruptedException {
-        List<Figures> figures = runAll();
+        var progress = new Progress(out, isTerminal, trials.size(), "trials");
+        List<Figures> figures = Trials.run(trials, trial -> trial.run(quiet, crashes), progress);
+        progress.close();
         out.printf(
                 Locale.ROOT,
                 "%.1f hours and %,d crashes for each line, under load: 5 %% loss, processes that pause for up to 2 s%n",
@@ -65,22 +63,5 @@ public final class DetectorTable {
                 figures.noticedMillis(100),
                 figures.messagesPerPairAndSecond(),
                 figures.bytesPerMessage());
-    }
-
-    private List<Figures> runAll() throws InterruptedException {
-        var progress = new Progress(out, isTerminal, trials.size(), "trials");
-        var figures = new ArrayList<Figures>();
-        try (var executor = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-            List<Future<Figures>> runs = new ArrayList<>();
-            for (DetectorTrial trial : trials) runs.add(executor.submit(() -> trial.run(quiet, crashes)));
-            for (Future<Figures> run : runs) {
-                figures.add(run.get());
-                progress.advance("");
-            }
-        } catch (ExecutionException bug) {
-            throw new IllegalStateException("the simulator itself failed", bug.getCause());
-        }
-        progress.close();
-        return figures;
     }
 }

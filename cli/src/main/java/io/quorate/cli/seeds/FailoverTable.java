@@ -8,10 +8,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.function.Supplier;
 
 /// Prints the time from a leader's death to the next write, and the number of leader changes that a node in trouble
 /// causes, in simulated time.
@@ -37,42 +34,24 @@ public final class FailoverTable {
         int runs = Math.ceilDiv(crashes, CRASHES_EACH);
         long all = (long) NODES.size() * (runs + Trouble.values().length * TROUBLES_EACH);
         var progress = new Progress(out, isTerminal, all, "runs");
-        try (var executor = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-            List<Future<List<Failover>>> failovers = new ArrayList<>();
-            List<Future<Integer>> changes = new ArrayList<>();
-            for (int nodes : NODES) {
-                for (int seed = 1; seed <= runs; seed++) {
+        List<Supplier<List<Failover>>> failovers = new ArrayList<>();
+        List<Supplier<Integer>> changes = new ArrayList<>();
+        for (int nodes : NODES) {
+            for (int seed = 1; seed <= runs; seed++) {
+                long drawn = seed;
+                failovers.add(() -> FailoverTrial.crashes(drawn, nodes, CRASHES_EACH));
+            }
+            for (Trouble trouble : Trouble.values()) {
+                for (int seed = 1; seed <= TROUBLES_EACH; seed++) {
                     long drawn = seed;
-                    failovers.add(executor.submit(
-                            counted(progress, () -> FailoverTrial.crashes(drawn, nodes, CRASHES_EACH))));
-                }
-                for (Trouble trouble : Trouble.values()) {
-                    for (int seed = 1; seed <= TROUBLES_EACH; seed++) {
-                        long drawn = seed;
-                        changes.add(executor.submit(
-                                counted(progress, () -> FailoverTrial.leaderChangesMax(drawn, nodes, trouble))));
-                    }
+                    changes.add(() -> FailoverTrial.leaderChangesMax(drawn, nodes, trouble));
                 }
             }
-            List<List<Failover>> found = new ArrayList<>();
-            for (var run : failovers) found.add(run.get());
-            List<Integer> most = new ArrayList<>();
-            for (var run : changes) most.add(run.get());
-            progress.close();
-            print(runs, found, most);
-        } catch (ExecutionException bug) {
-            throw new IllegalStateException("the simulator itself failed", bug.getCause());
         }
-    }
-
-    private static <T> Callable<T> counted(Progress progress, Callable<T> task) {
-        return () -> {
-            T result = task.call();
-            synchronized (progress) {
-                progress.advance("");
-            }
-            return result;
-        };
+        List<List<Failover>> found = Trials.run(failovers, Supplier::get, progress);
+        List<Integer> most = Trials.run(changes, Supplier::get, progress);
+        progress.close();
+        print(runs, found, most);
     }
 
     private void print(int runs, List<List<Failover>> found, List<Integer> most) {

@@ -4,13 +4,9 @@ import io.quorate.cli.progress.Progress;
 import io.quorate.core.rule.Rule;
 import io.quorate.sim.run.SeedResult;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /// Switches off each rule of a profile in turn, and prints how soon the storm notices. A simulator that finds nothing
 /// proves nothing. For a rule that no storm can test, the table names the unit test.
@@ -66,7 +62,9 @@ public final class MutationTable {
     ///
     /// @return true if every mutation was caught
     public boolean run() throws InterruptedException {
-        List<Row> rows = runAll();
+        var progress = new Progress(out, isTerminal, profile.rules().size(), "mutations");
+        List<Row> rows = Trials.run(profile.rules(), this::row, progress);
+        progress.close();
         out.printf(Locale.ROOT, "%-66s %6s  %s%n", "mutation", "seeds", "caught by");
         for (Row row : rows) {
             out.printf(Locale.ROOT, "%-66s %6s  %s%n", row.dropped().mutation(), row.seeds(), row.judge());
@@ -77,23 +75,6 @@ public final class MutationTable {
         out.println("caught " + caught + " of " + rows.size());
         out.flush();
         return caught == rows.size();
-    }
-
-    private List<Row> runAll() throws InterruptedException {
-        var progress = new Progress(out, isTerminal, profile.rules().size(), "mutations");
-        var rows = new ArrayList<Row>();
-        try (var executor = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-            List<Future<Row>> runs = new ArrayList<>();
-            for (Rule rule : profile.rules()) runs.add(executor.submit(() -> row(rule)));
-            for (Future<Row> run : runs) {
-                rows.add(run.get());
-                progress.advance("");
-            }
-        } catch (ExecutionException bug) {
-            throw new IllegalStateException("the simulator itself failed", bug.getCause());
-        }
-        progress.close();
-        return rows;
     }
 
     private Row row(Rule dropped) {
