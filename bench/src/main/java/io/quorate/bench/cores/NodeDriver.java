@@ -3,6 +3,7 @@ package io.quorate.bench.cores;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.bench.figures.Runner;
+import io.quorate.server.process.WorkFolder;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -10,8 +11,6 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /// The process of a [LoadedNode], with a folder that is deleted at the end.
 final class NodeDriver implements AutoCloseable {
@@ -61,8 +60,6 @@ final class NodeDriver implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while a node ended");
         }
-        try (Stream<Path> paths = Files.walk(folder)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) Files.delete(path);
-        }
+        WorkFolder.delete(folder);
     }
 }

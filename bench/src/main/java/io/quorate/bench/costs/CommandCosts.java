@@ -2,6 +2,7 @@ package io.quorate.bench.costs;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.report.TextTable;
+import io.quorate.server.process.WorkFolder;
 import io.quorate.storage.UnusableStoreException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -13,7 +14,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /// Measures the cost of each command on a collection of 100 elements, of ten times as many, and so on.
 public final class CommandCosts {
@@ -152,7 +152,7 @@ public final class CommandCosts {
         } catch (UnusableStoreException failure) {
             throw new IOException(failure.getMessage(), failure);
         } finally {
-            delete(rows);
+            WorkFolder.delete(rows);
         }
     }
 
@@ -193,11 +193,5 @@ public final class CommandCosts {
         if (median.reply() instanceof Reply.Error) return "refused";
         return String.format(
                 Locale.ROOT, "%,d + %,d, %,d", median.rowsRead(), median.rowsWritten(), median.nanos() / 1_000);
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.delete(file);
-        }
     }
 }

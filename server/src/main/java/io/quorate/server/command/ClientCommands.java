@@ -169,7 +169,8 @@ final class ClientCommands {
                 .does(execution -> Reply.error(Errors.unknownSubcommand("client", execution.argument(1))));
     }
 
-    private static Command.Declaration own(String name, int arity, String since, String summary) {
+    /// Begins the declaration of a subcommand of `CLIENT` that concerns the client's own connection.
+    static Command.Declaration own(String name, int arity, String since, String summary) {
         return Command.named("client|" + name)
                 .arity(arity)
                 .flags(NOSCRIPT, LOADING, STALE)

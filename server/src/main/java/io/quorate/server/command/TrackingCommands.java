@@ -1,9 +1,5 @@
 package io.quorate.server.command;
 
-import static io.quorate.core.command.Command.Flag.LOADING;
-import static io.quorate.core.command.Command.Flag.NOSCRIPT;
-import static io.quorate.core.command.Command.Flag.STALE;
-
 import io.quorate.core.clients.Redirections;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
@@ -30,18 +26,8 @@ final class TrackingCommands {
         this.host = host;
     }
 
-    private static Command.Declaration named(String name, int arity, String since, String summary) {
-        return Command.named("client|" + name)
-                .arity(arity)
-                .flags(NOSCRIPT, LOADING, STALE)
-                .categories(Command.Category.CONNECTION)
-                .group("connection")
-                .since(since)
-                .summary(summary);
-    }
-
     Command tracking() {
-        return named("tracking", -3, "6.0.0", "Controls server-assisted client-side caching for the connection.")
+        return ClientCommands.own("tracking", -3, "6.0.0", "Controls server-assisted client-side caching for the connection.")
                 .complexity("O(1). Some options may introduce additional complexity.")
                 .syntax("<ON | OFF> [REDIRECT client-id] [PREFIX prefix [PREFIX prefix ...]] [BCAST] [OPTIN] [OPTOUT]"
                         + " [NOLOOP]")
@@ -50,14 +36,14 @@ final class TrackingCommands {
     }
 
     Command caching() {
-        return named("caching", 3, "6.0.0", "Instructs the server whether to track the keys in the next request.")
+        return ClientCommands.own("caching", 3, "6.0.0", "Instructs the server whether to track the keys in the next request.")
                 .syntax("<YES | NO>")
                 .examples("YES")
                 .does(TrackingCommands::cache);
     }
 
     Command information() {
-        return named(
+        return ClientCommands.own(
                         "trackinginfo",
                         2,
                         "6.2.0",
@@ -66,7 +52,7 @@ final class TrackingCommands {
     }
 
     Command redirection() {
-        return named(
+        return ClientCommands.own(
                         "getredir",
                         2,
                         "6.0.0",
