@@ -11,7 +11,6 @@ import io.quorate.core.store.Key;
 import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.RowKey;
-import io.quorate.core.store.RowMemory;
 import io.quorate.core.store.Rows;
 import io.quorate.core.store.TooLargeException;
 import io.quorate.core.store.Transaction;
@@ -33,7 +32,7 @@ final class Trial {
     /// @param writeBytesMax most bytes of values that a command may write
     Trial(long readBytesMax, long writeBytesMax) {
         this.readBytesMax = readBytesMax;
-        rows = new Rows(new NoRows(), 0, new RowMemory(0, readBytesMax, writeBytesMax), Rules.ALL);
+        rows = Rows.remote(readBytesMax, writeBytesMax, Rules.ALL);
     }
 
     /// A head that the command has set.
