@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 ///
 /// HOCON is generous: `abc#def` is `abc`, `'abc'` keeps its quotes, and a file with the line ends of an old Macintosh
 /// is one comment. A value that is silently cut or changed may be a password, so such a line is refused.
-final class SettingsText {
+public final class SettingsText {
     /// Stands for bytes that a file's encoding does not allow: half a surrogate pair, which no valid text has.
     private static final char INVALID = '\uD800';
 
@@ -58,7 +58,7 @@ final class SettingsText {
     }
 
     /// The text of a file without a byte order mark, with `\n` at the end of each line.
-    static String decoded(byte[] bytes) {
+    public static String decoded(byte[] bytes) {
         int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
         CharsetDecoder decoder =
                 (mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).newDecoder();

@@ -1,11 +1,10 @@
 package io.quorate.server.tls;
 
 import io.quorate.server.config.ConfigurationException;
+import io.quorate.server.config.SettingsText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +40,7 @@ record Pem(String source, List<Block> blocks) {
     }
 
     static Pem of(String source, byte[] bytes) {
-        String text = text(bytes);
+        String text = SettingsText.decoded(bytes);
         List<Block> blocks = new ArrayList<>();
         Matcher begin = BEGIN.matcher(text);
         for (int from = 0; begin.find(from); ) {
@@ -55,7 +54,7 @@ record Pem(String source, List<Block> blocks) {
                     source,
                     bytes.length == 0
                             ? "is empty"
-                            : "has no line -----BEGIN: must be PEM; openssl converts DER and PKCS#12");
+                            : "has no line -----BEGIN: must be PEM in UTF-8; openssl converts DER and PKCS#12");
         }
         return new Pem(source, List.copyOf(blocks));
     }
@@ -72,16 +71,6 @@ record Pem(String source, List<Block> blocks) {
         } catch (IOException failure) {
             throw wrong(source, Files.exists(file) ? "cannot be read: " + failure.getMessage() : "no such file");
         }
-    }
-
-    /// Decodes UTF-8 or UTF-16, with or without a byte order mark.
-    private static String text(byte[] bytes) {
-        Charset charset = StandardCharsets.UTF_8;
-        if (bytes.length >= 2) {
-            if (bytes[0] == (byte) 0xFF || bytes[1] == 0) charset = StandardCharsets.UTF_16LE;
-            if (bytes[0] == (byte) 0xFE || bytes[0] == 0) charset = StandardCharsets.UTF_16BE;
-        }
-        return new String(bytes, charset);
     }
 
     private static Block block(String source, String label, String body) {

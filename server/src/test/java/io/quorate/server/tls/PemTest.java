@@ -97,10 +97,19 @@ class PemTest {
     void oneFileMayHaveEverythingInAnyOrderAndSpelling(String charset) throws IOException {
         String all = "Bag Attributes\n    name: x\n" + text("rsa.crt") + text("ed25519.crt") + "# the key\n"
                 + text("ec-parameters.key") + text("ec.crt").indent(4) + "the end";
-        for (String mark : List.of("", "\uFEFF")) {
+        for (String mark : charset.equals("UTF-8") ? List.of("", "\uFEFF") : List.of("\uFEFF")) {
             Pem pem = Pem.of("all", (mark + all.replace("\n", "\r\n")).getBytes(Charset.forName(charset)));
             assertThat(names(Identity.of(pem, pem, ""))).containsExactly("'CN=ec'", "'CN=ed25519'", "'CN=rsa'");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+    void utf16WithoutAByteOrderMarkIsRefused(String charset) throws IOException {
+        byte[] bytes = text("rsa.crt").getBytes(Charset.forName(charset));
+        assertThatThrownBy(() -> Pem.of("all", bytes))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("must be PEM in UTF-8");
     }
 
     @Test
