@@ -18,7 +18,9 @@ public final class OriginFile {
     /// Stores a new number. The caller syncs the folder.
     static void draw(Path folder) throws IOException {
         long number = new SecureRandom().nextLong();
-        SyncedFiles.write(folder.resolve(NAME), ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+        SyncedFiles.write(
+                folder.resolve(NAME),
+                ByteBuffer.allocate(Long.BYTES).putLong(number).array());
     }
 
     /// The number; 0 in a folder that was never restored. An unreadable file gives a new number, which is always

@@ -27,7 +27,8 @@ final class TrackingCommands {
     }
 
     Command tracking() {
-        return ClientCommands.own("tracking", -3, "6.0.0", "Controls server-assisted client-side caching for the connection.")
+        return ClientCommands.own(
+                        "tracking", -3, "6.0.0", "Controls server-assisted client-side caching for the connection.")
                 .complexity("O(1). Some options may introduce additional complexity.")
                 .syntax("<ON | OFF> [REDIRECT client-id] [PREFIX prefix [PREFIX prefix ...]] [BCAST] [OPTIN] [OPTOUT]"
                         + " [NOLOOP]")
@@ -36,7 +37,8 @@ final class TrackingCommands {
     }
 
     Command caching() {
-        return ClientCommands.own("caching", 3, "6.0.0", "Instructs the server whether to track the keys in the next request.")
+        return ClientCommands.own(
+                        "caching", 3, "6.0.0", "Instructs the server whether to track the keys in the next request.")
                 .syntax("<YES | NO>")
                 .examples("YES")
                 .does(TrackingCommands::cache);

@@ -20,7 +20,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.zip.CRC32C;
 
 /// The file `TICKETS` of a data folder: the keys by which members without a `cluster-secret` know each other.
 ///

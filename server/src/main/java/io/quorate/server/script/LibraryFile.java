@@ -64,9 +64,8 @@ public final class LibraryFile {
     ///
     /// @return false if they cannot be written; the first of successive failures is logged
     public boolean write(long version, byte[] dump) {
-        ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES + dump.length)
-                .putLong(version)
-                .put(dump);
+        ByteBuffer bytes =
+                ByteBuffer.allocate(Long.BYTES + dump.length).putLong(version).put(dump);
         try {
             SyncedFiles.replace(file, file.resolveSibling("FUNCTIONS.next"), bytes.array());
             hasFailed = false;
