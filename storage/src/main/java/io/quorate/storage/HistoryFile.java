@@ -3,6 +3,7 @@ package io.quorate.storage;
 import io.quorate.core.control.FolderRecord;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import io.quorate.core.wire.Digests;
 import io.quorate.core.wire.MalformedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,7 +17,6 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.zip.CRC32C;
 
 /// The file with a node's [FolderRecord], which can tell that it is a copy.
 ///
@@ -78,7 +78,7 @@ public final class HistoryFile {
             channel.force(true);
         }
         Files.move(file, folder.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
-        DataFolder.sync(folder);
+        SyncedFiles.syncFolder(folder);
     }
 
     private static long birth(Path file) throws IOException {
@@ -92,8 +92,6 @@ public final class HistoryFile {
     }
 
     private static int checksum(byte[] file) {
-        var crc = new CRC32C();
-        crc.update(file, Integer.BYTES, file.length - Integer.BYTES);
-        return (int) crc.getValue();
+        return Digests.crc32c(file, Integer.BYTES, file.length - Integer.BYTES);
     }
 }

@@ -3,17 +3,13 @@ package io.quorate.storage;
 import io.quorate.core.control.Standing;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import io.quorate.core.wire.Digests;
 import io.quorate.core.wire.MalformedException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /// The file in a data folder that identifies the node and its cluster. A single node has none.
 ///
@@ -47,7 +43,7 @@ public final class StandingFile {
             var source = new ByteSource(Files.readAllBytes(file));
             int checksum = source.getInt();
             byte[] standing = source.getBytes(source.remaining());
-            if (checksum != checksum(standing)) throw new MalformedException("its checksum is wrong");
+            if (checksum != Digests.crc32c(standing)) throw new MalformedException("its checksum is wrong");
             return Optional.of(Standing.decode(new ByteSource(standing)));
         } catch (NoSuchFileException _) {
             return Optional.empty();
@@ -67,24 +63,7 @@ public final class StandingFile {
         var sink = new ByteSink(BYTES_AT_FIRST);
         sink.putInt(0);
         standing.encode(sink);
-        byte[] bytes = sink.toByteArray();
-        var crc = new CRC32C();
-        crc.update(bytes, Integer.BYTES, bytes.length - Integer.BYTES);
-        sink.setInt(0, (int) crc.getValue());
-        Path file = folder.resolve(NEW_NAME);
-        try (FileChannel channel = FileChannel.open(
-                file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            ByteBuffer all = ByteBuffer.wrap(sink.toByteArray());
-            while (all.hasRemaining()) channel.write(all);
-            channel.force(true);
-        }
-        Files.move(file, folder.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
-        DataFolder.sync(folder);
-    }
-
-    private static int checksum(byte[] bytes) {
-        var crc = new CRC32C();
-        crc.update(bytes);
-        return (int) crc.getValue();
+        sink.setInt(0, Digests.crc32c(sink.array(), Integer.BYTES, sink.size() - Integer.BYTES));
+        SyncedFiles.replace(folder.resolve(NAME), folder.resolve(NEW_NAME), sink.toByteArray());
     }
 }

@@ -3,26 +3,23 @@ package io.quorate.server.peer;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import io.quorate.core.wire.Digests;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.server.log.NodeLog;
+import io.quorate.storage.SyncedFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.zip.CRC32C;
 
 /// The file `TICKETS` of a data folder: the keys by which members without a `cluster-secret` know each other.
 ///
@@ -65,7 +62,7 @@ final class Tickets {
 
     private void read(byte[] bytes) {
         int length = bytes.length - Integer.BYTES;
-        if (length < 0 || ByteBuffer.wrap(bytes).getInt(length) != checksum(Arrays.copyOf(bytes, length)))
+        if (length < 0 || ByteBuffer.wrap(bytes).getInt(length) != Digests.crc32c(bytes, 0, length))
             throw new MalformedException("its checksum is wrong");
         var source = new ByteSource(bytes);
         seed = source.getBytes(Proof.BYTES);
@@ -120,34 +117,14 @@ final class Tickets {
         });
         sink.putVarint(holders.size());
         holders.forEach(holder -> holder.encode(sink));
-        sink.putInt(checksum(sink.toByteArray()));
+        sink.putInt(Digests.crc32c(sink.toByteArray()));
         try {
-            replace(ByteBuffer.wrap(sink.toByteArray()));
+            var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+            SyncedFiles.replace(file, file.resolveSibling("TICKETS.new"), sink.toByteArray(), ownerOnly);
             isStored = true;
         } catch (IOException failure) {
             NodeLog.warn("peer.tickets-unsaved", "file", file, "why", failure);
         }
         return isStored;
-    }
-
-    private void replace(ByteBuffer content) throws IOException {
-        Path next = file.resolveSibling("TICKETS.new");
-        try (var channel = FileChannel.open(
-                next,
-                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-            while (content.hasRemaining()) channel.write(content);
-            channel.force(true);
-        }
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-        try (var folder = FileChannel.open(file.toAbsolutePath().getParent())) {
-            folder.force(true);
-        }
-    }
-
-    private static int checksum(byte[] bytes) {
-        var crc = new CRC32C();
-        crc.update(bytes);
-        return (int) crc.getValue();
     }
 }
