@@ -3,7 +3,7 @@
 #   docker build -f Containerfile -t quorate:0.1.0-SNAPSHOT .
 #
 # It runs without root, and writes only to /var/lib/quorate. See docs/operate/deploy.md.
-FROM docker.io/library/maven:3.9-eclipse-temurin-25 AS build
+FROM docker.io/library/maven:3.10-eclipse-temurin-25 AS build
 WORKDIR /source
 COPY . .
 RUN deploy/stage-image /image

@@ -64,13 +64,12 @@
     <!-- Where the profile `tarball` collects files for dist/package. -->
     <quorate.parts>${maven.multiModuleProjectDirectory}/target/parts</quorate.parts>
 
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <!-- 2.51 and 2.52 depend on org.safere:safere, which could not be resolved. -->
     <commons-math.version>3.6.1</commons-math.version>
-    <errorprone.version>2.50.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <!-- Changes to Error Prone's default checks. Some are off: the text that it takes for HTML is Markdown; the
          one-line comment of a record or method may begin with @return; records with arrays are never compared;
          a TreeMap in a signature states that the entries are ordered. -->
@@ -81,32 +80,29 @@
     <!-- That of Spark, so that a test can run both in one JVM. -->
     <datasketches.version>6.2.0</datasketches.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jedis.version>8.0.2</jedis.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <lettuce.version>7.7.0.RELEASE</lettuce.version>
-    <!-- 4.2.19 and 4.2.20 were published without their native jars. -->
-    <netty.version>4.2.18.Final</netty.version>
-    <zstd.version>1.5.7-29</zstd.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <zstd.version>1.6.0-3</zstd.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
-    <pitest.version>1.30.2</pitest.version>
+    <pitest.version>1.31.0</pitest.version>
     <pitest-junit.version>1.2.3</pitest-junit.version>
-    <!-- 1.7.0, 1.9.0 and 1.10.0 need a pom or a jar that could not be resolved. -->
-    <prometheus.version>1.8.0</prometheus.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <aws.version>2.59.7</aws.version>
+    <prometheus.version>1.10.0</prometheus.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <aws.version>2.61.10</aws.version>
     <uplot.version>1.6.30</uplot.version>
-    <!-- The oldest Spark that the connector supports, the one that the jobs bring along, and the newest. -->
-    <spark.version>4.1.3</spark.version>
-    <spark.jobs.version>4.2.0</spark.jobs.version>
-    <spark.newest.version>4.3.0</spark.newest.version>
-    <typesafe-config.version>1.4.9</typesafe-config.version>
+    <!-- The oldest Spark that the connector supports, and the newest, which the jobs bring along. -->
+    <spark.version>4.1.4</spark.version>
+    <spark.jobs.version>4.3.0</spark.jobs.version>
+    <typesafe-config.version>1.4.10</typesafe-config.version>
 
     <!-- Flags of every JVM that runs Quorate's code; ./quorate sets the same two. Netty and RocksDB load native
          libraries, and Netty allocates its memory through Unsafe. Without the flags, JDK 25 prints warnings, or
@@ -340,11 +336,11 @@
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
@@ -355,7 +351,7 @@
         <plugin>
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp-maven-plugin</artifactId>
-          <version>0.27.0</version>
+          <version>1.1.0</version>
           <configuration>
             <oldVersion>
               <file>
@@ -405,7 +401,7 @@
       <!-- Wall: versions of the build tools, and dependencies. -->
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>tools-and-dependencies</id>
@@ -415,7 +411,7 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8.7,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <requireJavaVersion>
                   <!-- Maven itself has to run on JDK 25, not only the toolchain: on an older JDK, the formatter
@@ -469,7 +465,7 @@
 
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.0</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>${quorate.test.flags} ${quorate.jvm.flags}</argLine>
           <groups>${quorate.module.tags}</groups>
@@ -493,7 +489,7 @@
 
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.5.1</version>
         <configuration>
           <archive>
             <manifest>
@@ -507,7 +503,7 @@
       <!-- `mvn install` puts the sources beside each jar. Not at `package`, which ./quorate runs before a command. -->
       <plugin>
         <artifactId>maven-source-plugin</artifactId>
-        <version>3.4.0</version>
+        <version>3.5.0</version>
         <executions>
           <execution>
             <id>sources</id>
@@ -523,7 +519,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <ratchetFrom>${quorate.formatted}</ratchetFrom>

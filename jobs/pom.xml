@@ -125,7 +125,7 @@
                   <goal>copy</goal>
                 </goals>
                 <configuration>
-                  <artifact>org.apache.maven:apache-maven:3.9.16:tar.gz:bin</artifact>
+                  <artifact>org.apache.maven:apache-maven:3.10.3:tar.gz:bin</artifact>
                   <outputDirectory>${quorate.parts}/batch</outputDirectory>
                 </configuration>
               </execution>

@@ -18,7 +18,7 @@
     <!-- Tests run nodes in their own process, and nodes need Java 25. -->
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <quorate.module.tags>${quorate.spark.tags}</quorate.module.tags>
-    <hadoop.version>3.4.3</hadoop.version>
+    <hadoop.version>3.5.0</hadoop.version>
     <!-- The Hadoop that the oldest Spark comes with. -->
     <hadoop.oldest.version>3.4.2</hadoop.oldest.version>
   </properties>
@@ -95,7 +95,7 @@
            application may have other versions of them. -->
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.6.2</version>
         <executions>
           <execution>
             <goals>
@@ -199,11 +199,11 @@
                 <additionalClasspathDependency>
                   <groupId>org.apache.spark</groupId>
                   <artifactId>spark-sql_2.13</artifactId>
-                  <version>${spark.newest.version}</version>
+                  <version>${spark.jobs.version}</version>
                 </additionalClasspathDependency>
               </additionalClasspathDependencies>
               <systemPropertyVariables>
-                <quorate.spark.version>${spark.newest.version}</quorate.spark.version>
+                <quorate.spark.version>${spark.jobs.version}</quorate.spark.version>
               </systemPropertyVariables>
             </configuration>
           </execution>

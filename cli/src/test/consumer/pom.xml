@@ -32,7 +32,7 @@
     <dependency>
       <groupId>org.apache.spark</groupId>
       <artifactId>spark-sql_2.13</artifactId>
-      <version>4.1.3</version>
+      <version>4.1.4</version>
     </dependency>
   </dependencies>
 

@@ -35,7 +35,7 @@ record Programs(Path folder) {
                     succeeds(PYTHON, "-c", "import celery, redis"), "apt-get install python3-celery python3-redis");
         if (row == ApplicationRow.PIPE && !succeeds("redis-cli", "--version"))
             return Optional.of("apt-get install redis-tools");
-        if (!succeeds("node", "--version")) return Optional.of("apt-get install nodejs npm");
+        if (!succeeds("node", "--version")) return Optional.of("install Node.js 26");
         return unless(installPackages(), "run npm ci in " + folder + " to see why it fails");
     }
 
