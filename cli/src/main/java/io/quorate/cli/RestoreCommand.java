@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.core.backup.Inventory;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.server.backup.S3Restore;
 import io.quorate.server.config.S3Address;
 import io.quorate.storage.Backup;

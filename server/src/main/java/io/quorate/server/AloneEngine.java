@@ -5,7 +5,7 @@ import io.quorate.core.backup.ObjectSink;
 import io.quorate.core.backup.UploadRun;
 import io.quorate.core.backup.ViewUpload;
 import io.quorate.core.command.Command;
-import io.quorate.core.control.Metadata;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.log.LogLimits;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.runtime.WholeCluster;

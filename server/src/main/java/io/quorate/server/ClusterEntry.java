@@ -1,10 +1,10 @@
 package io.quorate.server;
 
 import io.quorate.core.backup.Restoration;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Founding;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Standing;
+import io.quorate.core.control.bootstrap.Founding;
+import io.quorate.core.control.bootstrap.Standing;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.shard.standalone.Adoption;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.table.Table;

@@ -1,14 +1,14 @@
 package io.quorate.server;
 
 import io.netty.channel.EventLoop;
-import io.quorate.core.control.Addresses.Endpoint;
-import io.quorate.core.control.Description;
-import io.quorate.core.control.Introduction;
-import io.quorate.core.control.LayoutPolicy;
-import io.quorate.core.control.Newcomer;
-import io.quorate.core.control.Seed;
-import io.quorate.core.control.Standing;
-import io.quorate.core.control.Vouching;
+import io.quorate.core.control.bootstrap.Introduction;
+import io.quorate.core.control.bootstrap.Seed;
+import io.quorate.core.control.bootstrap.Standing;
+import io.quorate.core.control.bootstrap.Vouching;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
+import io.quorate.core.control.metadata.Description;
+import io.quorate.core.control.metadata.LayoutPolicy;
+import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.table.Division;

@@ -1,6 +1,6 @@
 package io.quorate.server;
 
-import io.quorate.core.control.Standing;
+import io.quorate.core.control.bootstrap.Standing;
 import io.quorate.core.identity.ShardId;
 import io.quorate.server.cluster.ClusterNode;
 import io.quorate.server.cluster.ClusterShards;

@@ -1,10 +1,10 @@
 package io.quorate.server;
 
-import io.quorate.core.control.Addresses;
-import io.quorate.core.control.Addresses.Endpoint;
-import io.quorate.core.control.Member;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Standing;
+import io.quorate.core.control.bootstrap.Standing;
+import io.quorate.core.control.metadata.Addresses;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
+import io.quorate.core.control.metadata.Member;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Health;
 import io.quorate.server.cluster.ClusterNode;

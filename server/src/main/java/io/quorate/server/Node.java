@@ -6,7 +6,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quorate.core.acl.Account;
 import io.quorate.core.acl.Accounts;
 import io.quorate.core.command.CommandTable;
-import io.quorate.core.control.Standing;
+import io.quorate.core.control.bootstrap.Standing;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;

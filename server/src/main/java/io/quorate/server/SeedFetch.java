@@ -1,10 +1,10 @@
 package io.quorate.server;
 
 import io.netty.channel.EventLoop;
-import io.quorate.core.control.Founding;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Seed;
-import io.quorate.core.control.Standing;
+import io.quorate.core.control.bootstrap.Founding;
+import io.quorate.core.control.bootstrap.Seed;
+import io.quorate.core.control.bootstrap.Standing;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.server.backup.S3Restore;

@@ -1,8 +1,8 @@
 package io.quorate.server;
 
-import io.quorate.core.control.Founding;
-import io.quorate.core.control.Introduction;
-import io.quorate.core.control.Standing;
+import io.quorate.core.control.bootstrap.Founding;
+import io.quorate.core.control.bootstrap.Introduction;
+import io.quorate.core.control.bootstrap.Standing;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Keys;
 import io.quorate.server.config.MemoryPlan;

@@ -6,7 +6,7 @@ import io.quorate.core.commitlog.DamagedLogException;
 import io.quorate.core.commitlog.Disk;
 import io.quorate.core.commitlog.Recovered;
 import io.quorate.core.commitlog.Recovery;
-import io.quorate.core.control.Standing;
+import io.quorate.core.control.bootstrap.Standing;
 import io.quorate.core.node.host.Recycling;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.Shard;

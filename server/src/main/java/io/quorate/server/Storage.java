@@ -1,10 +1,10 @@
 package io.quorate.server;
 
 import io.quorate.core.commitlog.DamagedLogException;
-import io.quorate.core.control.Addresses.Endpoint;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Standing;
+import io.quorate.core.control.bootstrap.Standing;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.store.DividedStore;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.server.config.Configuration;

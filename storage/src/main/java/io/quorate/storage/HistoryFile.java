@@ -1,6 +1,6 @@
 package io.quorate.storage;
 
-import io.quorate.core.control.FolderRecord;
+import io.quorate.core.control.bootstrap.FolderRecord;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.Digests;

@@ -1,7 +1,7 @@
 package io.quorate.storage;
 
-import io.quorate.core.control.Addresses.Endpoint;
-import io.quorate.core.control.Standing;
+import io.quorate.core.control.bootstrap.Standing;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
 import io.quorate.core.identity.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.quorate.storage;
 
-import io.quorate.core.control.Standing;
+import io.quorate.core.control.bootstrap.Standing;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.Digests;

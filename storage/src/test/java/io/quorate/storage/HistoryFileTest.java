@@ -3,9 +3,9 @@ package io.quorate.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.core.control.FolderHistory;
-import io.quorate.core.control.FolderRecord;
-import io.quorate.core.control.Vouching;
+import io.quorate.core.control.bootstrap.FolderHistory;
+import io.quorate.core.control.bootstrap.FolderRecord;
+import io.quorate.core.control.bootstrap.Vouching;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.quorate.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.Addresses.Endpoint;
-import io.quorate.core.control.Standing;
+import io.quorate.core.control.bootstrap.Standing;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
 import io.quorate.core.identity.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;

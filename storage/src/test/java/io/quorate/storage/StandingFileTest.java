@@ -3,7 +3,7 @@ package io.quorate.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.core.control.Standing;
+import io.quorate.core.control.bootstrap.Standing;
 import io.quorate.core.identity.NodeId;
 import java.nio.file.Files;
 import java.nio.file.Path;

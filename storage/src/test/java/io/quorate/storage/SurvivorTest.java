@@ -3,12 +3,12 @@ package io.quorate.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.core.control.Description;
-import io.quorate.core.control.Founding;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Newcomer;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Standing;
+import io.quorate.core.control.bootstrap.Founding;
+import io.quorate.core.control.bootstrap.Standing;
+import io.quorate.core.control.metadata.Description;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Newcomer;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;

@@ -6,7 +6,7 @@ import io.quorate.cli.status.AdminPort;
 import io.quorate.cli.status.ClientPort;
 import io.quorate.cli.status.ClusterReport;
 import io.quorate.cli.terminal.CommandName;
-import io.quorate.core.control.Metadata;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.report.TextTable;
 import io.quorate.core.table.TableOptions;
 import io.quorate.server.process.ChildProcess;

@@ -1,8 +1,8 @@
 package io.quorate.cli.dev;
 
 import io.quorate.core.command.Refusal;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.shard.slots.TableMap;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.quorate.cli.cluster;
 
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.merge.Cell;
 import io.quorate.core.quorum.CellRow;
 import io.quorate.core.quorum.Marks;

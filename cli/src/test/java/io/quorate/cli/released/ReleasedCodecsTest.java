@@ -3,7 +3,7 @@ package io.quorate.cli.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.Change;
+import io.quorate.core.control.metadata.Change;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.URLClassLoader;
@@ -27,7 +27,11 @@ class ReleasedCodecsTest {
     private record Codec(String name, String tests, String samples, String message) {}
 
     private static final List<Codec> CODECS = List.of(
-            new Codec("control.ChangeCodec", "control.ChangeCodecTest", "changes", "control.Change"),
+            new Codec(
+                    "control.metadata.ChangeCodec",
+                    "control.metadata.ChangeCodecTest",
+                    "changes",
+                    "control.metadata.Change"),
             new Codec(
                     "node.transport.ControlCodec",
                     "node.transport.ControlCodecTest",
@@ -126,6 +130,12 @@ class ReleasedCodecsTest {
 
     // ---- Reflection ----
 
+    /// Loads a class by its present name: the last release has `control` undivided.
+    private static Class<?> load(ClassLoader program, String name) throws ClassNotFoundException {
+        boolean isDivided = program.getResource("io/quorate/core/control/metadata/Change.class") != null;
+        return program.loadClass(isDivided ? name : name.replace(".control.metadata.", ".control."));
+    }
+
     private static List<?> samples(Codec codec) throws ReflectiveOperationException {
         Object samples = call(accessible(Class.forName(CORE + codec.tests()).getDeclaredMethod(codec.samples())), null);
         return samples instanceof Stream<?> stream ? stream.toList() : List.copyOf((Collection<?>) samples);
@@ -134,8 +144,8 @@ class ReleasedCodecsTest {
     private static byte[] encode(ClassLoader program, Codec codec, Object message) throws ReflectiveOperationException {
         Class<?> sinkType = program.loadClass(SINK);
         Object sink = sinkType.getConstructor(int.class).newInstance(64);
-        Method encode = program.loadClass(CORE + codec.name())
-                .getDeclaredMethod("encode", program.loadClass(CORE + codec.message()), sinkType);
+        Method encode = load(program, CORE + codec.name())
+                .getDeclaredMethod("encode", load(program, CORE + codec.message()), sinkType);
         call(accessible(encode), null, message, sink);
         return (byte[]) call(sinkType.getMethod("toByteArray"), sink);
     }
@@ -144,9 +154,7 @@ class ReleasedCodecsTest {
         Class<?> sourceType = program.loadClass(SOURCE);
         Object source = sourceType.getConstructor(byte[].class).newInstance((Object) bytes);
         return call(
-                accessible(program.loadClass(CORE + codec.name()).getDeclaredMethod("decode", sourceType)),
-                null,
-                source);
+                accessible(load(program, CORE + codec.name()).getDeclaredMethod("decode", sourceType)), null, source);
     }
 
     private static Method accessible(Method method) {

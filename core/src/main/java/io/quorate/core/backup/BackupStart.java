@@ -1,7 +1,7 @@
 package io.quorate.core.backup;
 
 import io.quorate.core.command.Layout;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.shard.coordinator.Cuts;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.slots.SlotMap;

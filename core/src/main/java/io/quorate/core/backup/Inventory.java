@@ -1,6 +1,6 @@
 package io.quorate.core.backup;
 
-import io.quorate.core.control.Metadata;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;

@@ -1,6 +1,6 @@
 package io.quorate.core.backup;
 
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.shard.standalone.StandaloneTables;
 import io.quorate.core.store.DatabaseCounts;
 import io.quorate.core.store.FeedRows;

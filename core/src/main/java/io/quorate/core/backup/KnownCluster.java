@@ -1,8 +1,8 @@
 package io.quorate.core.backup;
 
 import io.quorate.core.command.Layout;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.shard.coordinator.Cuts;

@@ -1,8 +1,8 @@
 package io.quorate.core.backup;
 
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Seed;
+import io.quorate.core.control.bootstrap.Seed;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.host.Recycling;
 import io.quorate.core.node.host.RowPieces;

@@ -1,6 +1,6 @@
 package io.quorate.core.backup;
 
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;

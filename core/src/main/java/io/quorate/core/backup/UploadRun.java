@@ -2,9 +2,9 @@ package io.quorate.core.backup;
 
 import io.quorate.core.backup.UploadMessage.Task;
 import io.quorate.core.command.Layout;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Outage;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.placement.Outage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.table.Table;

@@ -2,9 +2,9 @@ package io.quorate.core.bulk;
 
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Refusal;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Placement;
-import io.quorate.core.control.Placements;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Placement;
+import io.quorate.core.control.metadata.Placements;
 import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.table.Table;

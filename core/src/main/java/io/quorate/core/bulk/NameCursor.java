@@ -1,6 +1,6 @@
 package io.quorate.core.bulk;
 
-import io.quorate.core.control.Spans;
+import io.quorate.core.control.metadata.Spans;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.partition.PrefixSet;

@@ -1,9 +1,9 @@
 package io.quorate.core.bulk;
 
 import io.quorate.core.command.Refusal;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Placement;
-import io.quorate.core.control.Spans;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Placement;
+import io.quorate.core.control.metadata.Spans;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;

@@ -12,7 +12,7 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;

@@ -1,14 +1,14 @@
 package io.quorate.core.runtime;
 
 import io.quorate.core.command.Layout;
-import io.quorate.core.control.Balancer;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.LayoutPlanner;
-import io.quorate.core.control.Members;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.PartitionState;
-import io.quorate.core.control.Placements;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Members;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.PartitionState;
+import io.quorate.core.control.metadata.Placements;
+import io.quorate.core.control.placement.Balancer;
+import io.quorate.core.control.placement.LayoutPlanner;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;

@@ -1,8 +1,8 @@
 package io.quorate.core.runtime;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Placement;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Placement;
 import io.quorate.core.node.Node;
 import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.PrefixSet;

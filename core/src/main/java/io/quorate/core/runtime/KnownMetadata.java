@@ -2,11 +2,11 @@ package io.quorate.core.runtime;
 
 import io.quorate.core.backup.KnownCluster;
 import io.quorate.core.command.Layout;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Outage;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.PartitionState;
-import io.quorate.core.control.Seat;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.PartitionState;
+import io.quorate.core.control.metadata.Seat;
+import io.quorate.core.control.placement.Outage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Node;
 import io.quorate.core.shard.Transactions;

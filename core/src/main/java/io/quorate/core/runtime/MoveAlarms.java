@@ -1,6 +1,6 @@
 package io.quorate.core.runtime;
 
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.node.Node;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.move.Moves;

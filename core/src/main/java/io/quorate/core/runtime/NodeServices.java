@@ -4,7 +4,7 @@ import io.quorate.core.acl.Accounts;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Execution;
-import io.quorate.core.control.Member;
+import io.quorate.core.control.metadata.Member;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;

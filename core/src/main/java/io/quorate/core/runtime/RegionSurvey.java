@@ -2,8 +2,8 @@ package io.quorate.core.runtime;
 
 import io.quorate.core.clocks.ClockSurvey;
 import io.quorate.core.clocks.ClockTable;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Seat;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Seat;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Node;
 import io.quorate.core.table.Geography;

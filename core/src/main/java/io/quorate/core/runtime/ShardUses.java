@@ -1,7 +1,7 @@
 package io.quorate.core.runtime;
 
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Placement;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Placement;
 import io.quorate.core.node.Node;
 import io.quorate.core.partition.PrefixSet;
 import io.quorate.core.shard.load.RequestSampler;

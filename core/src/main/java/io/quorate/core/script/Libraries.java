@@ -1,7 +1,7 @@
 package io.quorate.core.script;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.LibraryList;
+import io.quorate.core.control.metadata.LibraryList;
 import io.quorate.core.rdb.FunctionDump;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -7,9 +7,9 @@
 /// the start. [ScriptSpread] brings loaded scripts to all nodes of a cluster, and [ClusterLibraries] commits libraries
 /// to its log. [SentScripts] has requests bring the scripts of their connections.
 ///
-/// May use `acl`, `command`, `command.keyspace`, `control`, `identity`, `node.admin`, `rdb`, `rpc`, `shard.auth`,
-/// `shard.env`, `shard.multi`, `shard.request`, `shard.script`, `store`, `wire`. Used by `server` and `sim`. Semantics
-/// and error texts are those of Redis 7.4.
+/// May use `acl`, `command`, `command.keyspace`, `control.metadata`, `identity`, `node.admin`, `rdb`, `rpc`,
+/// `shard.auth`, `shard.env`, `shard.multi`, `shard.request`, `shard.script`, `store` and `wire`. Used by `server`
+/// and `sim`. Semantics and error texts are those of Redis 7.4.
 @NullMarked
 package io.quorate.core.script;
 

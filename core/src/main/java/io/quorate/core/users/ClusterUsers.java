@@ -4,7 +4,7 @@ import io.quorate.core.acl.Account;
 import io.quorate.core.acl.Accounts;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.UserList;
+import io.quorate.core.control.metadata.UserList;
 import io.quorate.core.node.Node;
 import io.quorate.core.node.admin.UserRequests;
 import io.quorate.core.shard.env.ShardEnv;

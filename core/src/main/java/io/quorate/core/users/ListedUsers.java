@@ -1,7 +1,7 @@
 package io.quorate.core.users;
 
 import io.quorate.core.acl.Account;
-import io.quorate.core.control.UserList;
+import io.quorate.core.control.metadata.UserList;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -2,7 +2,7 @@
 ///
 /// Begin at [ClusterUsers]. Holds: a node lets nobody in before it knows the cluster's users.
 ///
-/// May use `acl`, `command`, `control`, `identity`, `node`, `node.admin`, `shard.env`.
+/// May use `acl`, `command`, `control.metadata`, `identity`, `node`, `node.admin` and `shard.env`.
 @NullMarked
 package io.quorate.core.users;
 

@@ -3,7 +3,7 @@ package io.quorate.core.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.command.Layout;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.SnapshotId;

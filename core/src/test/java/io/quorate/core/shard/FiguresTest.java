@@ -3,7 +3,7 @@ package io.quorate.core.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.command.Layout;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.log.Position;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.partition.Partition;

@@ -1,14 +1,14 @@
 package io.quorate.core.shard;
 
 import io.quorate.core.command.Layout;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Description;
-import io.quorate.core.control.Founding;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Newcomer;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Ring;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.bootstrap.Founding;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Description;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Newcomer;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Ring;
+import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.Partitioning;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.backup.Gaps;
 import io.quorate.core.commitlog.HandDisk;
-import io.quorate.core.control.Description;
-import io.quorate.core.control.Founding;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Newcomer;
+import io.quorate.core.control.bootstrap.Founding;
+import io.quorate.core.control.metadata.Description;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.Partitioning;

@@ -1,8 +1,8 @@
 package io.quorate.core.shard;
 
 import io.quorate.core.command.Layout;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.shard.slots.SlotRange;
 import io.quorate.core.table.Conflict;

@@ -2,7 +2,7 @@ package io.quorate.core.shard;
 
 import io.quorate.core.command.Layout;
 import io.quorate.core.commitlog.HandDisk;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;

@@ -2,7 +2,7 @@ package io.quorate.core.shard;
 
 import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Layout;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableOptions;

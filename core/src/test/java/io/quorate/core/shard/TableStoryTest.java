@@ -2,8 +2,8 @@ package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.TableEntry.Phase;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.TableEntry.Phase;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.slots.SlotMap;

@@ -1,8 +1,8 @@
 package io.quorate.core.node;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Members;
-import io.quorate.core.control.Newcomer;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Members;
+import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.membership.Membership;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.quorate.core.node;
 
-import io.quorate.core.control.Metadata;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.membership.PeerClocks;

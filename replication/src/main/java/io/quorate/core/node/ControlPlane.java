@@ -1,13 +1,13 @@
 package io.quorate.core.node;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Condition;
-import io.quorate.core.control.LeaderlessPlacements;
-import io.quorate.core.control.Member;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.PartitionState;
-import io.quorate.core.control.UserList;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Condition;
+import io.quorate.core.control.metadata.LeaderlessPlacements;
+import io.quorate.core.control.metadata.Member;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.PartitionState;
+import io.quorate.core.control.metadata.UserList;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;

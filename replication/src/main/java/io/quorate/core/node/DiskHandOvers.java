@@ -1,7 +1,7 @@
 package io.quorate.core.node;
 
 import io.quorate.core.commitlog.DiskState;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Reign;
 import io.quorate.core.node.host.FullDisks;

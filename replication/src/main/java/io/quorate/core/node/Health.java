@@ -1,12 +1,12 @@
 package io.quorate.core.node;
 
-import io.quorate.core.control.Alarms;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Condition;
-import io.quorate.core.control.Members;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Newcomer;
-import io.quorate.core.control.Outage;
+import io.quorate.core.control.controller.Alarms;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Condition;
+import io.quorate.core.control.metadata.Members;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Newcomer;
+import io.quorate.core.control.placement.Outage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.membership.Membership;

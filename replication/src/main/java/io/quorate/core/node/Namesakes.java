@@ -1,10 +1,10 @@
 package io.quorate.core.node;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Member;
-import io.quorate.core.control.Members;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Newcomer;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Member;
+import io.quorate.core.control.metadata.Members;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.identity.NodeId;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.quorate.core.node;
 
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.LogRecord;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;

@@ -1,16 +1,16 @@
 package io.quorate.core.node;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Condition;
-import io.quorate.core.control.Member;
-import io.quorate.core.control.Members;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Move;
-import io.quorate.core.control.MoveCopies;
-import io.quorate.core.control.Newcomer;
-import io.quorate.core.control.Outage;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Ring;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Condition;
+import io.quorate.core.control.metadata.Member;
+import io.quorate.core.control.metadata.Members;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Move;
+import io.quorate.core.control.metadata.Newcomer;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Ring;
+import io.quorate.core.control.placement.MoveCopies;
+import io.quorate.core.control.placement.Outage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;

@@ -2,8 +2,8 @@ package io.quorate.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.LibraryList;
-import io.quorate.core.control.Metadata;
+import io.quorate.core.control.metadata.LibraryList;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.node.admin.LibraryRequests;
 import io.quorate.core.node.admin.LibraryRequests.Outcome;
 import io.quorate.core.node.admin.LibraryRequests.Plan;

@@ -2,8 +2,8 @@ package io.quorate.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;

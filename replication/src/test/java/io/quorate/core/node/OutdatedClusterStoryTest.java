@@ -4,9 +4,9 @@ import static io.quorate.core.identity.FeatureLevel.CURRENT;
 import static io.quorate.core.identity.FeatureLevel.PREVIOUS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Description;
-import io.quorate.core.control.Newcomer;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Description;
+import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.table.Preset;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

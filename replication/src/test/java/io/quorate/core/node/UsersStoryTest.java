@@ -2,9 +2,9 @@ package io.quorate.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.Description;
-import io.quorate.core.control.Newcomer;
-import io.quorate.core.control.UserList;
+import io.quorate.core.control.metadata.Description;
+import io.quorate.core.control.metadata.Newcomer;
+import io.quorate.core.control.metadata.UserList;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.node.admin.UserRequests;
 import io.quorate.core.node.admin.UserRequests.Outcome;

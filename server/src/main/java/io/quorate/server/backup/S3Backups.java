@@ -4,7 +4,7 @@ import io.quorate.core.backup.Gaps;
 import io.quorate.core.backup.Inventory;
 import io.quorate.core.backup.ObjectSink;
 import io.quorate.core.backup.UploadRun;
-import io.quorate.core.control.Metadata;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.server.config.S3Address;
 import io.quorate.server.log.NodeLog;

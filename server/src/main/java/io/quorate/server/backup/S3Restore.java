@@ -2,8 +2,8 @@ package io.quorate.server.backup;
 
 import io.quorate.core.backup.Inventory;
 import io.quorate.core.backup.Restoration;
-import io.quorate.core.control.Arrival;
-import io.quorate.core.control.Seed;
+import io.quorate.core.control.bootstrap.Arrival;
+import io.quorate.core.control.bootstrap.Seed;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.wire.MalformedException;

@@ -1,12 +1,12 @@
 package io.quorate.server.cluster;
 
-import io.quorate.core.control.Addresses;
-import io.quorate.core.control.Member;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.PartitionState;
-import io.quorate.core.control.Placement;
-import io.quorate.core.control.Ring;
+import io.quorate.core.control.metadata.Addresses;
+import io.quorate.core.control.metadata.Member;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.PartitionState;
+import io.quorate.core.control.metadata.Placement;
+import io.quorate.core.control.metadata.Ring;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Reign;
 import io.quorate.core.membership.Verdict;

@@ -1,7 +1,7 @@
 package io.quorate.server.cluster;
 
-import io.quorate.core.control.Member;
-import io.quorate.core.control.Members;
+import io.quorate.core.control.metadata.Member;
+import io.quorate.core.control.metadata.Members;
 import io.quorate.core.identity.NodeId;
 import io.quorate.server.peer.PeerFaults;
 import java.time.Duration;

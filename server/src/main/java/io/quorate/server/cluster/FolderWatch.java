@@ -1,11 +1,11 @@
 package io.quorate.server.cluster;
 
-import io.quorate.core.control.ArrivalMessage;
-import io.quorate.core.control.FolderHistory;
-import io.quorate.core.control.FolderRecord;
-import io.quorate.core.control.Introduction;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Vouching;
+import io.quorate.core.control.bootstrap.ArrivalMessage;
+import io.quorate.core.control.bootstrap.FolderHistory;
+import io.quorate.core.control.bootstrap.FolderRecord;
+import io.quorate.core.control.bootstrap.Introduction;
+import io.quorate.core.control.bootstrap.Vouching;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;

@@ -1,12 +1,12 @@
 package io.quorate.server.cluster;
 
-import io.quorate.core.control.Addresses.Endpoint;
-import io.quorate.core.control.Arrival;
-import io.quorate.core.control.ArrivalMessage;
-import io.quorate.core.control.Introduction;
-import io.quorate.core.control.LayoutPolicy;
-import io.quorate.core.control.Newcomer;
-import io.quorate.core.control.Standing;
+import io.quorate.core.control.bootstrap.Arrival;
+import io.quorate.core.control.bootstrap.ArrivalMessage;
+import io.quorate.core.control.bootstrap.Introduction;
+import io.quorate.core.control.bootstrap.Standing;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
+import io.quorate.core.control.metadata.LayoutPolicy;
+import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.Partitioning;

@@ -1,8 +1,8 @@
 package io.quorate.server.cluster;
 
-import io.quorate.core.control.Condition;
-import io.quorate.core.control.Member;
-import io.quorate.core.control.Metadata;
+import io.quorate.core.control.metadata.Condition;
+import io.quorate.core.control.metadata.Member;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Health;
 import io.quorate.core.node.Node;

@@ -1,6 +1,6 @@
 package io.quorate.server.cluster;
 
-import io.quorate.core.control.Addresses.Endpoint;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
 import io.quorate.server.peer.PeerBridge;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -13,7 +13,7 @@ import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.keyspace.KeyWalk;
-import io.quorate.core.control.Addresses.Endpoint;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.shard.request.Connection;

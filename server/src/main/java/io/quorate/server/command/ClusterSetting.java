@@ -1,6 +1,6 @@
 package io.quorate.server.command;
 
-import io.quorate.core.control.Rearrangement;
+import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Key;
 import io.quorate.server.config.Keys;

@@ -15,7 +15,7 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.Secrets;
 import io.quorate.core.command.table.TableCommands;
-import io.quorate.core.control.Rearrangement;
+import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.node.admin.MemberRequests;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.server.config.Configuration;

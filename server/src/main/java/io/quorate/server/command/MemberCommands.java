@@ -10,7 +10,7 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.Rearrangement;
+import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.node.admin.MemberRequests.Outcome;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.quorate.server.command;
 
 import io.quorate.core.clocks.ClockTable;
-import io.quorate.core.control.Rearrangement;
+import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.membership.PeerClocks;
 import io.quorate.core.node.admin.MemberRequests;

@@ -1,6 +1,6 @@
 package io.quorate.server.command;
 
-import io.quorate.core.control.Addresses.Endpoint;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
 import io.quorate.core.publish.Kind;
 import io.quorate.server.config.Keys;
 import java.nio.charset.StandardCharsets;

@@ -9,7 +9,7 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.HelpText;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.Addresses.Endpoint;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.server.config.Keys;
 import io.quorate.server.config.Ports;

@@ -1,7 +1,7 @@
 package io.quorate.server.command;
 
 import io.quorate.core.clocks.SteadyClock;
-import io.quorate.core.control.Rearrangement;
+import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.membership.PeerClocks;
 import io.quorate.core.node.admin.MemberRequests.Outcome;
 import io.quorate.core.shard.PartitionTimes;

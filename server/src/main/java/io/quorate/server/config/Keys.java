@@ -1,6 +1,6 @@
 package io.quorate.server.config;
 
-import io.quorate.core.control.Description;
+import io.quorate.core.control.metadata.Description;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.membership.Membership;
 import io.quorate.core.node.Health;

@@ -2,7 +2,7 @@ package io.quorate.server.console;
 
 import io.quorate.core.acl.Account;
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.runtime.Errand;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.table.Distribution;

@@ -1,7 +1,7 @@
 package io.quorate.server.console;
 
-import io.quorate.core.control.Condition;
-import io.quorate.core.control.Member;
+import io.quorate.core.control.metadata.Condition;
+import io.quorate.core.control.metadata.Member;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Node;
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 package io.quorate.server.console;
 
-import io.quorate.core.control.Outage;
+import io.quorate.core.control.placement.Outage;
 import io.quorate.core.node.Node;
 import io.quorate.server.cluster.ClusterFigures;
 import io.quorate.server.cluster.ClusterNode;

@@ -1,8 +1,8 @@
 package io.quorate.server.console;
 
-import io.quorate.core.control.Addresses;
-import io.quorate.core.control.Description;
-import io.quorate.core.control.Member;
+import io.quorate.core.control.metadata.Addresses;
+import io.quorate.core.control.metadata.Description;
+import io.quorate.core.control.metadata.Member;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.membership.Verdict;
 import io.quorate.core.node.Node;

@@ -1,7 +1,7 @@
 package io.quorate.server.peer;
 
 import io.netty.channel.EventLoop;
-import io.quorate.core.control.Introduction;
+import io.quorate.core.control.bootstrap.Introduction;
 import io.quorate.core.identity.NodeId;
 import io.quorate.server.net.Transport;
 import java.security.SecureRandom;

@@ -1,6 +1,6 @@
 package io.quorate.server.peer;
 
-import io.quorate.core.control.Addresses.Endpoint;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
 import io.quorate.core.identity.NodeId;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.quorate.server.peer;
 
 import io.netty.channel.EventLoop;
-import io.quorate.core.control.Addresses.Endpoint;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
 import io.quorate.core.identity.NodeId;
 import java.util.Collection;
 import java.util.Collections;

@@ -10,7 +10,7 @@ final class FrameKind {
     static final int REFUSED = 3;
     /// A beat: empty, only shows that the end is alive.
     static final int BEAT = 4;
-    /// A changed [io.quorate.core.control.Introduction].
+    /// A changed [io.quorate.core.control.bootstrap.Introduction].
     static final int INTRODUCTION = 5;
     /// A message of the node's protocols.
     static final int FRAME = 6;

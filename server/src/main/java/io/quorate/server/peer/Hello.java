@@ -1,9 +1,9 @@
 package io.quorate.server.peer;
 
-import io.quorate.core.control.Addresses;
-import io.quorate.core.control.Addresses.Endpoint;
-import io.quorate.core.control.FolderHistory;
-import io.quorate.core.control.Introduction;
+import io.quorate.core.control.bootstrap.FolderHistory;
+import io.quorate.core.control.bootstrap.Introduction;
+import io.quorate.core.control.metadata.Addresses;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.wire.ByteSink;

@@ -1,6 +1,6 @@
 package io.quorate.server.peer;
 
-import io.quorate.core.control.Introduction;
+import io.quorate.core.control.bootstrap.Introduction;
 import io.quorate.core.identity.NodeId;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.quorate.server.peer;
 
-import io.quorate.core.control.Addresses.Endpoint;
-import io.quorate.core.control.Introduction;
+import io.quorate.core.control.bootstrap.Introduction;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
 import io.quorate.core.identity.NodeId;
 import java.time.Instant;
 import java.util.Optional;

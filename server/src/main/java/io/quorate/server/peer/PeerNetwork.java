@@ -1,8 +1,8 @@
 package io.quorate.server.peer;
 
 import io.netty.channel.EventLoop;
-import io.quorate.core.control.Addresses.Endpoint;
-import io.quorate.core.control.Introduction;
+import io.quorate.core.control.bootstrap.Introduction;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
 import io.quorate.core.identity.NodeId;
 import io.quorate.server.config.OpenFiles;
 import io.quorate.server.net.Transport;

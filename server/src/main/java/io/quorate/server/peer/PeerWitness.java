@@ -1,10 +1,11 @@
 package io.quorate.server.peer;
 
-import io.quorate.core.control.FolderHistory;
+import io.quorate.core.control.bootstrap.FolderHistory;
 import io.quorate.core.identity.NodeId;
 import java.util.Optional;
 
-/// A node's memory of the folders of other nodes: see [io.quorate.core.control.FolderRecord]. Called on the event loop
+/// A node's memory of the folders of other nodes: see [io.quorate.core.control.bootstrap.FolderRecord]. Called on the
+/// event loop
 /// of the connections.
 public interface PeerWitness {
     /// The witness of a node that keeps no record.

@@ -1,6 +1,6 @@
 package io.quorate.server.peer;
 
-import io.quorate.core.control.Addresses.Endpoint;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
 import io.quorate.server.tls.Credentials;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;

@@ -1,6 +1,6 @@
 package io.quorate.server.peer;
 
-import io.quorate.core.control.Addresses.Endpoint;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
 
 /// The way by which a connection to a node has come up, so that another can take it without a name lookup.
 ///

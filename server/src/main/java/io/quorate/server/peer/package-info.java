@@ -5,7 +5,8 @@
 /// [PeerConnection] is one socket with its handshake, [KnownPeers] decides which nodes may connect and assigns
 /// connections to nodes, [Dialling] decides which nodes to dial and when, [PeerAdmission] has the rules by which
 /// nodes refuse each other, [FrameReader] and [FrameQueue] decode and encode frames. Users implement
-/// [PeerListener]; they learn about other nodes from the [io.quorate.core.control.Introduction] that each node
+/// [PeerListener]; they learn about other nodes from the [io.quorate.core.control.bootstrap.Introduction] that each
+/// node
 /// sends.
 ///
 /// The bytes of a connection, in each direction. The end that dialled sends first, and the other end replies:

@@ -7,7 +7,7 @@ import io.quorate.core.acl.Account;
 import io.quorate.core.acl.Accounts;
 import io.quorate.core.acl.RuleException;
 import io.quorate.core.command.Refusal;
-import io.quorate.core.control.UserList;
+import io.quorate.core.control.metadata.UserList;
 import io.quorate.core.identity.User;
 import io.quorate.core.shard.Prefixes;
 import io.quorate.core.users.StoredUsers;

@@ -3,7 +3,7 @@ package io.quorate.server.peer;
 import static io.quorate.server.peer.PeerNode.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.Introduction;
+import io.quorate.core.control.bootstrap.Introduction;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

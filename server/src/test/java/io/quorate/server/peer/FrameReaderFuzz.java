@@ -1,7 +1,7 @@
 package io.quorate.server.peer;
 
 import io.netty.buffer.Unpooled;
-import io.quorate.core.control.Introduction;
+import io.quorate.core.control.bootstrap.Introduction;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;

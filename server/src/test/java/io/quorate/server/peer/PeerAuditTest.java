@@ -4,7 +4,7 @@ import static io.quorate.server.peer.PeerNode.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.core.control.Addresses.Endpoint;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
 import io.quorate.server.RunningNode;
 import io.quorate.server.authority.Authority;
 import io.quorate.server.authority.Issued.Written;

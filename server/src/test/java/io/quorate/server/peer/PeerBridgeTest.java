@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.quorate.core.control.Addresses;
-import io.quorate.core.control.Addresses.Endpoint;
-import io.quorate.core.control.Description;
-import io.quorate.core.control.Introduction;
-import io.quorate.core.control.Newcomer;
+import io.quorate.core.control.bootstrap.Introduction;
+import io.quorate.core.control.metadata.Addresses;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
+import io.quorate.core.control.metadata.Description;
+import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.membership.Incarnation;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.acl.Accounts;
-import io.quorate.core.control.Description;
-import io.quorate.core.control.Introduction;
-import io.quorate.core.control.Newcomer;
+import io.quorate.core.control.bootstrap.Introduction;
+import io.quorate.core.control.metadata.Description;
+import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;

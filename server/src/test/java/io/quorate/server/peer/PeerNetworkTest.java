@@ -3,8 +3,8 @@ package io.quorate.server.peer;
 import static io.quorate.server.peer.PeerNode.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.Addresses.Endpoint;
-import io.quorate.core.control.Introduction;
+import io.quorate.core.control.bootstrap.Introduction;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import java.io.IOException;

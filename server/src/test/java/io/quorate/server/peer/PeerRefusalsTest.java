@@ -3,7 +3,7 @@ package io.quorate.server.peer;
 import static io.quorate.server.peer.PeerNode.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.Addresses.Endpoint;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
 import io.quorate.core.identity.NodeId;
 import java.io.IOException;
 import java.net.InetAddress;

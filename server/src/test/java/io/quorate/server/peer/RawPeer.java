@@ -2,11 +2,11 @@ package io.quorate.server.peer;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.quorate.core.control.Addresses;
-import io.quorate.core.control.Addresses.Endpoint;
-import io.quorate.core.control.Description;
-import io.quorate.core.control.Introduction;
-import io.quorate.core.control.Newcomer;
+import io.quorate.core.control.bootstrap.Introduction;
+import io.quorate.core.control.metadata.Addresses;
+import io.quorate.core.control.metadata.Addresses.Endpoint;
+import io.quorate.core.control.metadata.Description;
+import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import java.io.DataInputStream;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.acl.Account;
 import io.quorate.core.acl.Accounts;
-import io.quorate.core.control.UserList;
+import io.quorate.core.control.metadata.UserList;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Sources;
 import java.io.IOException;

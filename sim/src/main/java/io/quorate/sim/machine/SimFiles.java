@@ -1,7 +1,7 @@
 package io.quorate.sim.machine;
 
 import io.quorate.core.acl.Accounts;
-import io.quorate.core.control.UserList;
+import io.quorate.core.control.metadata.UserList;
 import io.quorate.core.script.Interpreter;
 import io.quorate.core.script.Libraries;
 import io.quorate.core.users.ClusterUsers;

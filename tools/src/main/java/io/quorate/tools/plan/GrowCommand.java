@@ -1,8 +1,8 @@
 package io.quorate.tools.plan;
 
-import io.quorate.core.control.Description;
-import io.quorate.core.control.Member;
-import io.quorate.core.control.Ring;
+import io.quorate.core.control.metadata.Description;
+import io.quorate.core.control.metadata.Member;
+import io.quorate.core.control.metadata.Ring;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.table.Table;
 import io.quorate.tools.report.Figure;

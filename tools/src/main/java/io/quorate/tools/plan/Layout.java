@@ -1,6 +1,6 @@
 package io.quorate.tools.plan;
 
-import io.quorate.core.control.Member;
+import io.quorate.core.control.metadata.Member;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.Zones;

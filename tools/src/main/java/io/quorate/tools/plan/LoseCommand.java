@@ -1,9 +1,9 @@
 package io.quorate.tools.plan;
 
-import io.quorate.core.control.Description;
-import io.quorate.core.control.LossForecast;
-import io.quorate.core.control.Member;
-import io.quorate.core.control.Members;
+import io.quorate.core.control.metadata.Description;
+import io.quorate.core.control.metadata.Member;
+import io.quorate.core.control.metadata.Members;
+import io.quorate.core.control.placement.LossForecast;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.table.Table;
 import io.quorate.tools.report.Report;

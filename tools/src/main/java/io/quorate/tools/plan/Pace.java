@@ -1,6 +1,6 @@
 package io.quorate.tools.plan;
 
-import io.quorate.core.control.ControllerConfig;
+import io.quorate.core.control.controller.ControllerConfig;
 import io.quorate.core.table.Table;
 import io.quorate.server.config.Keys;
 import io.quorate.tools.report.Units;

@@ -2,7 +2,7 @@ package io.quorate.tools.plan;
 
 import io.quorate.cli.AskedNode;
 import io.quorate.cli.status.ClientPort;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.table.Table;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.server.cluster.ClusterLayout;

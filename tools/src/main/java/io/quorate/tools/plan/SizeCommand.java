@@ -1,6 +1,6 @@
 package io.quorate.tools.plan;
 
-import io.quorate.core.control.Ring;
+import io.quorate.core.control.metadata.Ring;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.membership.Membership;
 import io.quorate.core.report.ScalabilityLaw;

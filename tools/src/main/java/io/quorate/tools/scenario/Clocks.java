@@ -3,7 +3,7 @@ package io.quorate.tools.scenario;
 import static io.quorate.tools.scenario.Stage.MILLI;
 import static io.quorate.tools.scenario.Stage.SECOND;
 
-import io.quorate.core.control.ControllerConfig;
+import io.quorate.core.control.controller.ControllerConfig;
 import io.quorate.core.membership.MembershipConfig;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.sim.workload.Replies;

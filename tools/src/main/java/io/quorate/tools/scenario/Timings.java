@@ -2,7 +2,7 @@ package io.quorate.tools.scenario;
 
 import static io.quorate.tools.scenario.Stage.SECOND;
 
-import io.quorate.core.control.ControllerConfig;
+import io.quorate.core.control.controller.ControllerConfig;
 import io.quorate.core.identity.NodeId;
 
 /// The times that whole nodes with default settings take to get over a failed machine.

@@ -7,7 +7,7 @@ import io.quorate.core.bulk.Token;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.partition.CutViews;
 import io.quorate.core.shard.partition.Partition;

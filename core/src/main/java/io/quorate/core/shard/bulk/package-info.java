@@ -1,7 +1,7 @@
 /// The routing and the pace of bulk reads: [BulkRequests].
 ///
-/// May use `bulk`, `command`, `control`, `partition`, `rule`, `shard.env`, `shard.multi`, `shard.partition`,
-/// `shard.request`, `store`, `table`.
+/// May use `bulk`, `command`, `control.metadata`, `partition`, `rule`, `shard.env`, `shard.multi`,
+/// `shard.partition`, `shard.request`, `store` and `table`.
 @NullMarked
 package io.quorate.core.shard.bulk;
 

@@ -2,7 +2,7 @@ package io.quorate.core.shard.coordinator;
 
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.keyspace.HeadFilter;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowGate;

@@ -1,6 +1,6 @@
 package io.quorate.core.shard.coordinator;
 
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;

@@ -5,7 +5,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.shard.request.PendingReply;

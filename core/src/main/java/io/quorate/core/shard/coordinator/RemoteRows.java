@@ -2,7 +2,7 @@ package io.quorate.core.shard.coordinator;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.partition.Target;

@@ -4,10 +4,9 @@
 /// only if it is certain not to commit.
 ///
 /// May use `bulk`, `collection`, `command`, `command.catalog`, `command.keyspace`, `command.scatter`,
-/// `control`, `identity`, `lock`,
-/// `log`, `rule`, `shard.blocking`, `shard.env`, `shard.forwarding`, `shard.hold`, `shard.multi`, `shard.once`,
-/// `shard.order`, `shard.partition`, `shard.request`, `shard.script`, `shard.session`, `shard.slots`, `shard.stamp`,
-/// `store`, `table`, `time`, `txn`.
+/// `control.metadata`, `identity`, `lock`, `log`, `rule`, `shard.blocking`, `shard.env`, `shard.forwarding`,
+/// `shard.hold`, `shard.multi`, `shard.once`, `shard.order`, `shard.partition`, `shard.request`, `shard.script`,
+/// `shard.session`, `shard.slots`, `shard.stamp`, `store`, `table`, `time` and `txn`.
 @NullMarked
 package io.quorate.core.shard.coordinator;
 

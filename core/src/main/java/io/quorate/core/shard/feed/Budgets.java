@@ -1,6 +1,6 @@
 package io.quorate.core.shard.feed;
 
-import io.quorate.core.control.Change;
+import io.quorate.core.control.metadata.Change;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.slots.FeedMap;

@@ -5,9 +5,9 @@
 /// them, and [Budgets] keeps all partitions within `changes-bytes`. On the client's shard a [Reading] merges the
 /// partitions, and the [Readers] that wait share one [Tail].
 ///
-/// Holds F1 to F10 (docs/internals/protocol/feeds.md). May use `bulk`, `collection`, `command`, `commitlog`, `control`,
-/// `identity`, `partition`, `rpc`, `rule`, `shard.env`, `shard.hold`, `shard.partition`, `shard.request`,
-/// `shard.slots`, `store`, `table`, `time`, `txn`, `wire`. Used by `shard` and `server`.
+/// Holds F1 to F10 (docs/internals/protocol/feeds.md). May use `bulk`, `collection`, `command`, `commitlog`,
+/// `control.metadata`, `identity`, `partition`, `rpc`, `rule`, `shard.env`, `shard.hold`, `shard.partition`,
+/// `shard.request`, `shard.slots`, `store`, `table`, `time`, `txn` and `wire`. Used by `shard` and `server`.
 @NullMarked
 package io.quorate.core.shard.feed;
 

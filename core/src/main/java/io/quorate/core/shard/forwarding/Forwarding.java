@@ -5,7 +5,7 @@ import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.bulk.BulkRequests;

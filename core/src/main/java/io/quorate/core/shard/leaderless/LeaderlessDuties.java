@@ -1,9 +1,9 @@
 package io.quorate.core.shard.leaderless;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Seating;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Seating;
+import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.merge.Cell;
 import io.quorate.core.merge.Latest;

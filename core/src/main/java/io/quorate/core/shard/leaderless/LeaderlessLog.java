@@ -2,7 +2,7 @@ package io.quorate.core.shard.leaderless;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.commitlog.CommitLog;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.partition.PartitionContext;
 import io.quorate.core.shard.partition.PartitionLog;

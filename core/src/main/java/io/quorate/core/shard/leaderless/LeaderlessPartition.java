@@ -2,10 +2,10 @@ package io.quorate.core.shard.leaderless;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.commitlog.LogRecord;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Seat;
-import io.quorate.core.control.Seating;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Seat;
+import io.quorate.core.control.metadata.Seating;
 import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Reception;

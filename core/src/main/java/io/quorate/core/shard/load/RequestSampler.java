@@ -2,7 +2,7 @@ package io.quorate.core.shard.load;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.partition.PrefixSet;
 import io.quorate.core.rpc.Timers;

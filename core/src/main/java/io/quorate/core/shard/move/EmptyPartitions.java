@@ -1,13 +1,13 @@
 package io.quorate.core.shard.move;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Member;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Placement;
-import io.quorate.core.control.ReplicaSet;
-import io.quorate.core.control.Ring;
-import io.quorate.core.control.StandIns;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Member;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Placement;
+import io.quorate.core.control.metadata.ReplicaSet;
+import io.quorate.core.control.metadata.Ring;
+import io.quorate.core.control.placement.StandIns;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.rule.Fault;

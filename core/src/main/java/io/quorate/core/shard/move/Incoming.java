@@ -1,8 +1,8 @@
 package io.quorate.core.shard.move;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Move;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Move;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.gc.WaiterReplies;

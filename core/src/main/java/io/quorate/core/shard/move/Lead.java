@@ -1,12 +1,12 @@
 package io.quorate.core.shard.move;
 
 import io.quorate.core.commitlog.Room;
-import io.quorate.core.control.Members;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Move;
-import io.quorate.core.control.MoveCopies;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Ring;
+import io.quorate.core.control.metadata.Members;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Move;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Ring;
+import io.quorate.core.control.placement.MoveCopies;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.env.ShardEnv;

@@ -2,7 +2,7 @@ package io.quorate.core.shard.move;
 
 import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
 
-import io.quorate.core.control.Move;
+import io.quorate.core.control.metadata.Move;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.rpc.RequestId;
 import io.quorate.core.shard.multi.CarriedWatch;

@@ -1,7 +1,7 @@
 package io.quorate.core.shard.move;
 
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Move;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Move;
 import io.quorate.core.once.OnceToken;
 import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.KeySpan;

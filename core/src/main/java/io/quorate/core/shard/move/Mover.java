@@ -1,10 +1,10 @@
 package io.quorate.core.shard.move;
 
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Move;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.PartitionState;
-import io.quorate.core.control.ReplicaSet;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Move;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.PartitionState;
+import io.quorate.core.control.metadata.ReplicaSet;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.partition.KeySpan;

@@ -1,9 +1,9 @@
 package io.quorate.core.shard.move;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Move;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Move;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;

@@ -1,7 +1,7 @@
 package io.quorate.core.shard.move;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Move;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Move;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.rpc.RequestId;
 import io.quorate.core.rule.Rule;

@@ -1,9 +1,9 @@
 package io.quorate.core.shard.move;
 
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Move;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Placement;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Move;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Placement;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.shard.load.Gauge;

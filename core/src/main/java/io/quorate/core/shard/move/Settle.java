@@ -1,6 +1,6 @@
 package io.quorate.core.shard.move;
 
-import io.quorate.core.control.Spans;
+import io.quorate.core.control.metadata.Spans;
 import io.quorate.core.store.DatabaseCounts;
 import io.quorate.core.store.SpanRow;
 import io.quorate.core.store.Transaction;

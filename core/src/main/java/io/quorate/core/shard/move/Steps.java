@@ -1,11 +1,11 @@
 package io.quorate.core.shard.move;
 
-import io.quorate.core.control.Move;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Placement;
-import io.quorate.core.control.Placements;
-import io.quorate.core.control.Spans;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.metadata.Move;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Placement;
+import io.quorate.core.control.metadata.Placements;
+import io.quorate.core.control.metadata.Spans;
+import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;

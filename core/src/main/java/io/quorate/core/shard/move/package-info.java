@@ -7,9 +7,9 @@
 ///
 /// Holds: at most one partition serves a key, and it has every acknowledged write to that key.
 ///
-/// May use `commitlog`, `control`, `identity`, `node.host`, `once`, `partition`, `rpc`, `rule`, `shard.env`,
-/// `shard.gc`, `shard.hold`, `shard.load`, `shard.multi`, `shard.partition`, `shard.request`, `shard.slots`, `store`,
-/// `table`, `txn`, `wire`.
+/// May use `commitlog`, `control.metadata`, `control.placement`, `identity`, `node.host`, `once`, `partition`,
+/// `rpc`, `rule`, `shard.env`, `shard.gc`, `shard.hold`, `shard.load`, `shard.multi`, `shard.partition`,
+/// `shard.request`, `shard.slots`, `store`, `table`, `txn` and `wire`.
 @NullMarked
 package io.quorate.core.shard.move;
 

@@ -4,7 +4,7 @@ import static io.quorate.core.shard.request.Verdict.Signal.ROUTED;
 import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
 
 import io.quorate.core.command.Command;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Connection;

@@ -2,7 +2,7 @@ package io.quorate.core.shard.order;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.partition.Partitions;
 import io.quorate.core.shard.partition.Target;

@@ -3,8 +3,8 @@
 ///
 /// Holds: a request takes effect after the earlier ones of its connection, as far as `pipeline-order` promises that.
 ///
-/// May use `command`, `control`, `rule`, `shard.env`, `shard.multi`, `shard.partition`, `shard.request`,
-/// `store`, `table`.
+/// May use `command`, `control.metadata`, `rule`, `shard.env`, `shard.multi`, `shard.partition`, `shard.request`,
+/// `store` and `table`.
 @NullMarked
 package io.quorate.core.shard.order;
 

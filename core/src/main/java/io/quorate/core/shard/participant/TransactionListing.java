@@ -8,7 +8,7 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.shard.hold.Hold;
 import io.quorate.core.shard.partition.Fetches;
 import io.quorate.core.shard.partition.PartitionLog.Acknowledged;

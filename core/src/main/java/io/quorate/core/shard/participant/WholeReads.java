@@ -1,6 +1,6 @@
 package io.quorate.core.shard.participant;
 
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.store.Page;

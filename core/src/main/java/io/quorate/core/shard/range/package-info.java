@@ -1,8 +1,7 @@
 /// `RANGE`: reads the keys of a range table in order. Begin at [RangeCommands].
 ///
-/// May use `bulk`, `command`, `command.scatter`, `control`, `partition`, `shard.partition`,
-/// `shard.request`, `shard.session`, `shard.slots`, `store`,
-/// `table`.
+/// May use `bulk`, `command`, `command.scatter`, `control.metadata`, `partition`, `shard.partition`,
+/// `shard.request`, `shard.session`, `shard.slots`, `store` and `table`.
 @NullMarked
 package io.quorate.core.shard.range;
 

@@ -1,7 +1,7 @@
 package io.quorate.core.shard.replicated;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.Coverage;

@@ -8,7 +8,7 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.command.Levels;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.keyspace.Keyspace;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.multi.TransactionCommands;

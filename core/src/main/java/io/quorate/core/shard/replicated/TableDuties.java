@@ -1,10 +1,10 @@
 package io.quorate.core.shard.replicated;
 
 import io.quorate.core.commitlog.Room;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.TableEntry;
-import io.quorate.core.control.TableEntry.Phase;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.TableEntry;
+import io.quorate.core.control.metadata.TableEntry.Phase;
 import io.quorate.core.shard.hold.LockTable;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.KeySearch;

@@ -3,7 +3,7 @@ package io.quorate.core.shard.scatter;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Course;
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.shard.partition.Partitions;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

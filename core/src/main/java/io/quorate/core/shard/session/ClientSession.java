@@ -3,7 +3,7 @@ package io.quorate.core.shard.session;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.log.Position;
 import io.quorate.core.partition.PartitionTable;
 import io.quorate.core.rule.Rule;

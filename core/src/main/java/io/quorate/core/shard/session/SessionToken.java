@@ -1,7 +1,7 @@
 package io.quorate.core.shard.session;
 
 import io.quorate.core.command.Refusal;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.log.Position;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;

@@ -1,6 +1,6 @@
 package io.quorate.core.shard.session;
 
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Position;
 import io.quorate.core.partition.PartitionTable;

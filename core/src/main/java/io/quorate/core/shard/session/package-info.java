@@ -1,7 +1,7 @@
 /// Consistency levels, causal sessions and receipts. Begin at [SessionState], then [CausalRequests].
 ///
-/// May use `command`, `control`, `identity`, `log`, `partition`, `rule`, `shard.env`, `shard.partition`,
-/// `shard.request`, `shard.slots`, `table`, `wire`.
+/// May use `command`, `control.metadata`, `identity`, `log`, `partition`, `rule`, `shard.env`, `shard.partition`,
+/// `shard.request`, `shard.slots`, `table` and `wire`.
 @NullMarked
 package io.quorate.core.shard.session;
 

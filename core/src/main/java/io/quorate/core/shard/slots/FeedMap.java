@@ -1,10 +1,10 @@
 package io.quorate.core.shard.slots;
 
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Placement;
-import io.quorate.core.control.Spans;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Placement;
+import io.quorate.core.control.metadata.Spans;
+import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.partition.KeyHash;
 import io.quorate.core.partition.KeyScope;
 import io.quorate.core.table.Feeds;

@@ -3,9 +3,9 @@ package io.quorate.core.shard.slots;
 import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Refusal;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Placement;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Placement;
+import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.HashSlot;
@@ -210,7 +210,7 @@ public interface SlotMap {
         return node.toString();
     }
 
-    /// See [io.quorate.core.control.Metadata#runsCurrent].
+    /// See [io.quorate.core.control.metadata.Metadata#runsCurrent].
     default boolean runsCurrent() {
         return true;
     }
@@ -220,7 +220,7 @@ public interface SlotMap {
         return false;
     }
 
-    /// See [io.quorate.core.control.Metadata#isCurrent].
+    /// See [io.quorate.core.control.metadata.Metadata#isCurrent].
     default boolean isCurrent() {
         return true;
     }

@@ -2,8 +2,8 @@ package io.quorate.core.shard.standalone;
 
 import io.quorate.core.command.Layout;
 import io.quorate.core.commitlog.LogRecord;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.log.Coverage;
 import io.quorate.core.log.EpochHistory;
 import io.quorate.core.log.Position;

@@ -2,7 +2,7 @@ package io.quorate.core.shard.watermark;
 
 import io.quorate.core.command.Course;
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.partition.Partitions;

@@ -1,8 +1,8 @@
 package io.quorate.core.node.admin;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.EditHistory;
-import io.quorate.core.control.Metadata;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.EditHistory;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.rpc.Timers;
 import io.quorate.core.rule.Fault;
 import io.quorate.core.rule.Rules;

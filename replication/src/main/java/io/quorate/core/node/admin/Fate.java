@@ -1,8 +1,8 @@
 package io.quorate.core.node.admin;
 
-import io.quorate.core.control.TableEntry;
-import io.quorate.core.control.TableEntry.Phase;
-import io.quorate.core.control.Tables;
+import io.quorate.core.control.metadata.TableEntry;
+import io.quorate.core.control.metadata.TableEntry.Phase;
+import io.quorate.core.control.metadata.Tables;
 import io.quorate.core.table.Definition;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableCatalog.Outcome;

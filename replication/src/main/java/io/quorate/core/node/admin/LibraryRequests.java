@@ -1,8 +1,8 @@
 package io.quorate.core.node.admin;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.LibraryList;
-import io.quorate.core.control.Metadata;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.LibraryList;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.rule.Rules;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quorate.core.node.admin;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.ChangeCodec;
-import io.quorate.core.control.LibraryList;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.ChangeCodec;
+import io.quorate.core.control.metadata.LibraryList;
 import io.quorate.core.wire.ByteSink;
 import java.util.Arrays;
 import java.util.function.Consumer;

@@ -1,9 +1,9 @@
 package io.quorate.core.node.admin;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Rearrangement;
-import io.quorate.core.control.Rearrangement.Answer;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.placement.Rearrangement;
+import io.quorate.core.control.placement.Rearrangement.Answer;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.transport.NodeEnv;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.quorate.core.node.admin;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Outage;
-import io.quorate.core.control.Ring;
-import io.quorate.core.control.TableEntry;
-import io.quorate.core.control.TableEntry.Phase;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Ring;
+import io.quorate.core.control.metadata.TableEntry;
+import io.quorate.core.control.metadata.TableEntry.Phase;
+import io.quorate.core.control.placement.Outage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.diagnostics.DiscardSurvey;
 import io.quorate.core.node.diagnostics.FigureSurvey;

@@ -1,9 +1,9 @@
 package io.quorate.core.node.admin;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Member;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.UserList;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Member;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.UserList;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.rule.Rules;

@@ -1,8 +1,8 @@
 package io.quorate.core.node.diagnostics;
 
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Seat;
-import io.quorate.core.control.Seating;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Seat;
+import io.quorate.core.control.metadata.Seating;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.merge.Latest;
 import io.quorate.core.node.host.Hosted;

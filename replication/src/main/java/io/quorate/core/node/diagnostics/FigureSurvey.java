@@ -1,9 +1,9 @@
 package io.quorate.core.node.diagnostics;
 
-import io.quorate.core.control.LeaderlessPlacement;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Placement;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.metadata.LeaderlessPlacement;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Placement;
+import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Reign;

@@ -1,8 +1,8 @@
 package io.quorate.core.node.diagnostics;
 
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.PartitionState;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.LossLedger;
 import io.quorate.core.log.Position;

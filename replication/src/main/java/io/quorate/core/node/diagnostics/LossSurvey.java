@@ -1,7 +1,7 @@
 package io.quorate.core.node.diagnostics;
 
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.LossLedger;
 import io.quorate.core.log.Position;

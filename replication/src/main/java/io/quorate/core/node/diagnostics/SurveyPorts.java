@@ -1,6 +1,6 @@
 package io.quorate.core.node.diagnostics;
 
-import io.quorate.core.control.Metadata;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.node.host.Replicas;

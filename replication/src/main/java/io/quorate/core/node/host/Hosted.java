@@ -1,7 +1,7 @@
 package io.quorate.core.node.host;
 
 import io.quorate.core.commitlog.LogRecord;
-import io.quorate.core.control.Change;
+import io.quorate.core.control.metadata.Change;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Reception;
 import io.quorate.core.table.TableFigures;

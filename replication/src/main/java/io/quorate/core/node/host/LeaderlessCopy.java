@@ -1,6 +1,6 @@
 package io.quorate.core.node.host;
 
-import io.quorate.core.control.Seating;
+import io.quorate.core.control.metadata.Seating;
 import io.quorate.core.quorum.DiscardPart;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.RowKey;

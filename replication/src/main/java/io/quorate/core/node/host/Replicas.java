@@ -3,7 +3,7 @@ package io.quorate.core.node.host;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.DiskState;
 import io.quorate.core.commitlog.LogRecord;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;

@@ -1,7 +1,7 @@
 package io.quorate.core.node.host;
 
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Placements;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Placements;
 import io.quorate.core.identity.Lineage;
 import io.quorate.core.node.transport.NodeEnv;
 import java.util.SortedMap;

@@ -1,6 +1,6 @@
 package io.quorate.core.node.metadata;
 
-import io.quorate.core.control.Change;
+import io.quorate.core.control.metadata.Change;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;

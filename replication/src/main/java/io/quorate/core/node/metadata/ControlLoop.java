@@ -1,11 +1,11 @@
 package io.quorate.core.node.metadata;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Controller;
-import io.quorate.core.control.Decisions;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Observations;
-import io.quorate.core.control.ReplicaSet;
+import io.quorate.core.control.controller.Controller;
+import io.quorate.core.control.controller.Decisions;
+import io.quorate.core.control.controller.Observations;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.ReplicaSet;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ShardId;

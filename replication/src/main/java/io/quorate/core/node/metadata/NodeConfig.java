@@ -1,6 +1,6 @@
 package io.quorate.core.node.metadata;
 
-import io.quorate.core.control.ControllerConfig;
+import io.quorate.core.control.controller.ControllerConfig;
 import io.quorate.core.log.ElectionConfig;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.log.LogLimits;

@@ -1,7 +1,7 @@
 package io.quorate.core.node.metadata;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Newcomer;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.identity.NodeId;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.quorate.core.node.metadata;
 
-import io.quorate.core.control.Members;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.PartitionReport;
+import io.quorate.core.control.controller.PartitionReport;
+import io.quorate.core.control.metadata.Members;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;

@@ -1,7 +1,7 @@
 package io.quorate.core.node.metadata;
 
-import io.quorate.core.control.ChangeCodec;
-import io.quorate.core.control.Metadata;
+import io.quorate.core.control.metadata.ChangeCodec;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Coverage;
 import io.quorate.core.log.Entry;

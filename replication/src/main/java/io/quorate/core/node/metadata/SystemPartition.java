@@ -1,10 +1,10 @@
 package io.quorate.core.node.metadata;
 
 import io.quorate.core.commitlog.DiskState;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.ChangeCodec;
-import io.quorate.core.control.Founding;
-import io.quorate.core.control.Metadata;
+import io.quorate.core.control.bootstrap.Founding;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.ChangeCodec;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Application;
 import io.quorate.core.log.Assignment;

@@ -1,7 +1,7 @@
 package io.quorate.core.node.metadata;
 
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.log.Coverage;
 import io.quorate.core.log.Snapshot;
 import io.quorate.core.log.SnapshotChunk;

@@ -1,8 +1,8 @@
 package io.quorate.core.node.transport;
 
-import io.quorate.core.control.ChangeCodec;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.PartitionReport;
+import io.quorate.core.control.controller.PartitionReport;
+import io.quorate.core.control.metadata.ChangeCodec;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Position;
 import io.quorate.core.quorum.Discard;

@@ -1,6 +1,6 @@
 package io.quorate.core.node.transport;
 
-import io.quorate.core.control.Metadata;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.rpc.Timers;

@@ -2,9 +2,9 @@ package io.quorate.core.node.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.TableEntry;
-import io.quorate.core.control.TableEntry.Phase;
-import io.quorate.core.control.Tables;
+import io.quorate.core.control.metadata.TableEntry;
+import io.quorate.core.control.metadata.TableEntry.Phase;
+import io.quorate.core.control.metadata.Tables;
 import io.quorate.core.table.Definition;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.Table;

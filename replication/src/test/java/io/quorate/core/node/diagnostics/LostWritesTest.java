@@ -2,10 +2,10 @@ package io.quorate.core.node.diagnostics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.ReplicaSet;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.ReplicaSet;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;

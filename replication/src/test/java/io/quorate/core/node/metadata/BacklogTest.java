@@ -2,7 +2,7 @@ package io.quorate.core.node.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.Change;
+import io.quorate.core.control.metadata.Change;
 import org.junit.jupiter.api.Test;
 
 class BacklogTest {

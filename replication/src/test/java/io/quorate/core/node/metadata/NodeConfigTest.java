@@ -2,7 +2,7 @@ package io.quorate.core.node.metadata;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.core.control.ControllerConfig;
+import io.quorate.core.control.controller.ControllerConfig;
 import io.quorate.core.log.ElectionConfig;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.membership.MembershipConfig;

@@ -2,7 +2,7 @@ package io.quorate.core.node.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.Metadata;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Coverage;

@@ -2,11 +2,11 @@ package io.quorate.core.node.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Founding;
-import io.quorate.core.control.LibraryList;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Newcomer;
+import io.quorate.core.control.bootstrap.Founding;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.LibraryList;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;

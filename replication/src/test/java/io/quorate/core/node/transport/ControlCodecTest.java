@@ -3,9 +3,9 @@ package io.quorate.core.node.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.PartitionReport;
+import io.quorate.core.control.controller.PartitionReport;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Position;

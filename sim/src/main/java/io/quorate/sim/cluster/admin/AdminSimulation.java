@@ -1,7 +1,7 @@
 package io.quorate.sim.cluster.admin;
 
-import io.quorate.core.control.Founding;
-import io.quorate.core.control.Newcomer;
+import io.quorate.core.control.bootstrap.Founding;
+import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.quorum.QuorumConfig;

@@ -1,14 +1,14 @@
 package io.quorate.sim.cluster.admin;
 
-import io.quorate.core.control.Addresses;
-import io.quorate.core.control.Arrival;
-import io.quorate.core.control.ArrivalMessage;
-import io.quorate.core.control.Description;
-import io.quorate.core.control.Founding;
-import io.quorate.core.control.Introduction;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Newcomer;
-import io.quorate.core.control.Standing;
+import io.quorate.core.control.bootstrap.Arrival;
+import io.quorate.core.control.bootstrap.ArrivalMessage;
+import io.quorate.core.control.bootstrap.Founding;
+import io.quorate.core.control.bootstrap.Introduction;
+import io.quorate.core.control.bootstrap.Standing;
+import io.quorate.core.control.metadata.Addresses;
+import io.quorate.core.control.metadata.Description;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.table.Division;

@@ -1,6 +1,6 @@
 package io.quorate.sim.cluster.admin;
 
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Message;
 import io.quorate.core.rule.Fault;

@@ -1,7 +1,7 @@
 package io.quorate.sim.cluster.admin;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.Members;
+import io.quorate.core.control.metadata.Members;
 import io.quorate.core.table.DiscardedWrite;
 import io.quorate.core.table.LostWrite;
 import io.quorate.core.table.Measured;

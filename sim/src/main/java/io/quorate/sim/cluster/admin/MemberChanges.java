@@ -1,7 +1,7 @@
 package io.quorate.sim.cluster.admin;
 
-import io.quorate.core.control.Member;
-import io.quorate.core.control.Rearrangement;
+import io.quorate.core.control.metadata.Member;
+import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.admin.MemberRequests;
 import io.quorate.sim.cluster.control.ControlPlaneView;

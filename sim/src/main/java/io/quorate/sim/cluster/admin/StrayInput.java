@@ -1,10 +1,10 @@
 package io.quorate.sim.cluster.admin;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.ChangeCodec;
-import io.quorate.core.control.LibraryList;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.ChangeCodec;
+import io.quorate.core.control.metadata.LibraryList;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Position;
 import io.quorate.core.log.Reign;

@@ -1,8 +1,8 @@
 package io.quorate.sim.cluster.admin;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.TableEntry;
-import io.quorate.core.control.Tables;
+import io.quorate.core.control.metadata.TableEntry;
+import io.quorate.core.control.metadata.Tables;
 import io.quorate.core.table.Ack;
 import io.quorate.core.table.Conflict;
 import io.quorate.core.table.Definition;

@@ -1,6 +1,6 @@
 package io.quorate.sim.cluster.admin;
 
-import io.quorate.core.control.Rearrangement;
+import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.node.admin.MemberRequests;
 import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;

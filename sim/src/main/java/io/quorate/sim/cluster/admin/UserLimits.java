@@ -1,8 +1,8 @@
 package io.quorate.sim.cluster.admin;
 
 import io.quorate.core.acl.Accounts;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.UserList;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.UserList;
 import io.quorate.core.node.admin.UserRequests;
 import io.quorate.core.users.ClusterUsers;
 import io.quorate.sim.cluster.harness.ClusterRun;

@@ -4,7 +4,7 @@ import static io.quorate.sim.cluster.aimed.Probes.MILLI;
 import static io.quorate.sim.cluster.aimed.Probes.SECOND;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Message;
 import io.quorate.core.store.Key;

@@ -4,11 +4,11 @@ import static io.quorate.sim.cluster.aimed.Probes.MILLI;
 import static io.quorate.sim.cluster.aimed.Probes.SECOND;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Condition;
-import io.quorate.core.control.ControllerConfig;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.controller.ControllerConfig;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Condition;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.PartitionState;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.node.transport.ControlMessage;

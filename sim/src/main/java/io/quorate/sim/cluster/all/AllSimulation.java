@@ -1,6 +1,6 @@
 package io.quorate.sim.cluster.all;
 
-import io.quorate.core.control.LayoutPolicy;
+import io.quorate.core.control.metadata.LayoutPolicy;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.partition.Partitioning;

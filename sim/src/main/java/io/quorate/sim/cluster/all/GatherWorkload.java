@@ -1,11 +1,11 @@
 package io.quorate.sim.cluster.all;
 
-import io.quorate.core.control.LayoutPolicy;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Placement;
-import io.quorate.core.control.Placements;
-import io.quorate.core.control.Spans;
+import io.quorate.core.control.metadata.LayoutPolicy;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Placement;
+import io.quorate.core.control.metadata.Placements;
+import io.quorate.core.control.metadata.Spans;
 import io.quorate.core.log.Entry;
 import io.quorate.core.partition.GatherMode;
 import io.quorate.core.partition.GatheredKeys;

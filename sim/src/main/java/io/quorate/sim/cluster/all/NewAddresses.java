@@ -1,7 +1,7 @@
 package io.quorate.sim.cluster.all;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.Addresses;
+import io.quorate.core.control.metadata.Addresses;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Node;
 import io.quorate.sim.cluster.control.ControlPlaneView;

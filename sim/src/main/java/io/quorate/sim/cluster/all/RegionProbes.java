@@ -4,8 +4,8 @@ import static io.quorate.sim.cluster.aimed.Probes.MILLI;
 import static io.quorate.sim.cluster.aimed.Probes.SECOND;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.LogLimits;
 import io.quorate.core.node.metadata.NodeConfig;

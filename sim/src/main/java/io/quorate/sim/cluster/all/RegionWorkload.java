@@ -1,9 +1,9 @@
 package io.quorate.sim.cluster.all;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Founding;
-import io.quorate.core.control.Newcomer;
+import io.quorate.core.control.bootstrap.Founding;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.rule.Fault;

@@ -1,8 +1,8 @@
 package io.quorate.sim.cluster.check;
 
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.PartitionState;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,6 +1,6 @@
 package io.quorate.sim.cluster.check;
 
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.log.Entry;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.SpanRow;

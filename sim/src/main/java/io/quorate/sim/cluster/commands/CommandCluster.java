@@ -1,6 +1,6 @@
 package io.quorate.sim.cluster.commands;
 
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.partition.Partitioning;

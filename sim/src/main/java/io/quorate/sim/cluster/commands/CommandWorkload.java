@@ -1,7 +1,7 @@
 package io.quorate.sim.cluster.commands;
 
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Placements;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Placements;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.cluster.check.ReplayedRows;

@@ -1,7 +1,7 @@
 package io.quorate.sim.cluster.control;
 
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionState;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.sim.cluster.harness.Fleet;
 import io.quorate.sim.cluster.harness.SimNode;

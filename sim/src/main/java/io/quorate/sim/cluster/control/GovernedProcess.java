@@ -1,7 +1,7 @@
 package io.quorate.sim.cluster.control;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.log.Reign;
 import io.quorate.core.node.Node;
 import io.quorate.core.node.host.Hosted;

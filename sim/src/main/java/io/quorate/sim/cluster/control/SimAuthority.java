@@ -52,7 +52,7 @@ public final class SimAuthority<P extends AssignedProcess> {
     private static final long LOOK_NANOS = 100_000_000;
     private static final int REPLICAS_MIN = 2;
     private static final int REPLICAS_MAX = 5;
-    /// As of the controller, see [io.quorate.core.control.Reigns].
+    /// As of the controller, see [io.quorate.core.control.controller.Reigns].
     private static final int DOUBLINGS_MAX = 5;
 
     private final ClusterRun<P> run;

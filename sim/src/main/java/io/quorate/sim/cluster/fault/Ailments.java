@@ -1,11 +1,11 @@
 package io.quorate.sim.cluster.fault;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Condition;
-import io.quorate.core.control.Member;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Outage;
-import io.quorate.core.control.Rearrangement;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Condition;
+import io.quorate.core.control.metadata.Member;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.placement.Outage;
+import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;

@@ -1,8 +1,8 @@
 package io.quorate.sim.cluster.fault;
 
-import io.quorate.core.control.ArrivalMessage;
-import io.quorate.core.control.FolderRecord;
-import io.quorate.core.control.Vouching;
+import io.quorate.core.control.bootstrap.ArrivalMessage;
+import io.quorate.core.control.bootstrap.FolderRecord;
+import io.quorate.core.control.bootstrap.Vouching;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.sim.cluster.harness.ClusterRun;

@@ -1,11 +1,11 @@
 package io.quorate.sim.cluster.fault;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Member;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionState;
-import io.quorate.core.control.Rearrangement;
-import io.quorate.core.control.ReplicaSet;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Member;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionState;
+import io.quorate.core.control.metadata.ReplicaSet;
+import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.admin.MemberRequests;
 import io.quorate.core.rule.Rules;

@@ -1,12 +1,12 @@
 package io.quorate.sim.cluster.harness;
 
 import io.quorate.core.commitlog.CommitLogConfig;
-import io.quorate.core.control.Addresses;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.ControllerConfig;
-import io.quorate.core.control.Description;
-import io.quorate.core.control.Founding;
-import io.quorate.core.control.Newcomer;
+import io.quorate.core.control.bootstrap.Founding;
+import io.quorate.core.control.controller.ControllerConfig;
+import io.quorate.core.control.metadata.Addresses;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Description;
+import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;

@@ -1,8 +1,8 @@
 package io.quorate.sim.cluster.harness;
 
 import io.quorate.core.command.Layout;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.table.Ack;

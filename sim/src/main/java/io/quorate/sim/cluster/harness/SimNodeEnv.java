@@ -1,6 +1,6 @@
 package io.quorate.sim.cluster.harness;
 
-import io.quorate.core.control.Metadata;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.node.transport.NodeEnv;

@@ -2,7 +2,7 @@ package io.quorate.sim.cluster.harness;
 
 import io.quorate.core.command.ValueTypes;
 import io.quorate.core.command.catalog.DataCommands;
-import io.quorate.core.control.Metadata;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Assignment;

@@ -1,6 +1,6 @@
 package io.quorate.sim.cluster.lock;
 
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.lock.LockRow;
 import io.quorate.core.log.Entry;
 import io.quorate.core.store.Head;

@@ -1,7 +1,7 @@
 package io.quorate.sim.cluster.log;
 
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.PartitionState;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Reign;
 import io.quorate.core.log.Replica;

@@ -1,6 +1,6 @@
 package io.quorate.sim.cluster.log;
 
-import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.metadata.PartitionState;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Position;

@@ -1,8 +1,8 @@
 package io.quorate.sim.cluster.log;
 
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.PartitionState;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Message;
 import io.quorate.core.log.Position;

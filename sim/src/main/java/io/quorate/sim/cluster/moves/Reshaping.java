@@ -1,11 +1,11 @@
 package io.quorate.sim.cluster.moves;
 
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.PartitionState;
-import io.quorate.core.control.Placement;
-import io.quorate.core.control.Spans;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.PartitionState;
+import io.quorate.core.control.metadata.Placement;
+import io.quorate.core.control.metadata.Spans;
+import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Entry;

@@ -1,7 +1,7 @@
 package io.quorate.sim.cluster.node;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.identity.User;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.cluster.control.ControlPlaneView;

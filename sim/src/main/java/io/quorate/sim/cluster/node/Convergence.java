@@ -1,6 +1,6 @@
 package io.quorate.sim.cluster.node;
 
-import io.quorate.core.control.Metadata;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.identity.NodeId;
 import io.quorate.sim.cluster.check.ReplayedRows;
 import io.quorate.sim.cluster.control.ControlPlaneView;

@@ -1,14 +1,14 @@
 package io.quorate.sim.cluster.node;
 
-import io.quorate.core.control.Description;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.PartitionState;
-import io.quorate.core.control.Placement;
-import io.quorate.core.control.Ring;
-import io.quorate.core.control.Seat;
-import io.quorate.core.control.Seating;
-import io.quorate.core.control.Spans;
+import io.quorate.core.control.metadata.Description;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.PartitionState;
+import io.quorate.core.control.metadata.Placement;
+import io.quorate.core.control.metadata.Ring;
+import io.quorate.core.control.metadata.Seat;
+import io.quorate.core.control.metadata.Seating;
+import io.quorate.core.control.metadata.Spans;
 import io.quorate.core.identity.Lineage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Assignment;

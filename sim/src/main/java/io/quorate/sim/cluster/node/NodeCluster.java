@@ -1,8 +1,8 @@
 package io.quorate.sim.cluster.node;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.node.metadata.NodeConfig;

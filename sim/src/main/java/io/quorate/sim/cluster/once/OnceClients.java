@@ -1,7 +1,7 @@
 package io.quorate.sim.cluster.once;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.log.Entry;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.WriteSet;

@@ -1,15 +1,15 @@
 package io.quorate.sim.cluster.outage;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.Founding;
-import io.quorate.core.control.Member;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Newcomer;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Placement;
-import io.quorate.core.control.Rearrangement;
-import io.quorate.core.control.Ring;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.bootstrap.Founding;
+import io.quorate.core.control.metadata.Member;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Newcomer;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Placement;
+import io.quorate.core.control.metadata.Ring;
+import io.quorate.core.control.metadata.TableEntry;
+import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.identity.Lineage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.admin.MemberRequests;

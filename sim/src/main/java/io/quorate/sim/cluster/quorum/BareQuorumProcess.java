@@ -1,6 +1,6 @@
 package io.quorate.sim.cluster.quorum;
 
-import io.quorate.core.control.Seat;
+import io.quorate.core.control.metadata.Seat;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.merge.Cell;

@@ -1,7 +1,7 @@
 package io.quorate.sim.cluster.quorum;
 
-import io.quorate.core.control.Seat;
-import io.quorate.core.control.Seating;
+import io.quorate.core.control.metadata.Seat;
+import io.quorate.core.control.metadata.Seating;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.quorum.Seats;
 import io.quorate.sim.cluster.harness.ClusterRun;

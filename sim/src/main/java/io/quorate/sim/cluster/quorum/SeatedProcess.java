@@ -1,8 +1,8 @@
 package io.quorate.sim.cluster.quorum;
 
 import io.quorate.core.commitlog.DamagedLogException;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Seating;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Seating;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.merge.Cell;

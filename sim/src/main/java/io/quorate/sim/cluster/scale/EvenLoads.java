@@ -1,9 +1,9 @@
 package io.quorate.sim.cluster.scale;
 
-import io.quorate.core.control.Balancer;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.placement.Balancer;
 import io.quorate.core.rule.Rules;
 import java.util.List;
 import java.util.Map;

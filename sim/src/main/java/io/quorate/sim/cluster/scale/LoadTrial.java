@@ -1,12 +1,12 @@
 package io.quorate.sim.cluster.scale;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.ControllerConfig;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionState;
-import io.quorate.core.control.Placement;
-import io.quorate.core.control.Ring;
+import io.quorate.core.control.controller.ControllerConfig;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionState;
+import io.quorate.core.control.metadata.Placement;
+import io.quorate.core.control.metadata.Ring;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.node.metadata.NodeConfig;

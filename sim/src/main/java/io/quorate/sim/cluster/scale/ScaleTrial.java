@@ -1,16 +1,16 @@
 package io.quorate.sim.cluster.scale;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Controller;
-import io.quorate.core.control.ControllerConfig;
-import io.quorate.core.control.Decisions;
-import io.quorate.core.control.Founding;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Newcomer;
-import io.quorate.core.control.Observations;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.PartitionReport;
-import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.bootstrap.Founding;
+import io.quorate.core.control.controller.Controller;
+import io.quorate.core.control.controller.ControllerConfig;
+import io.quorate.core.control.controller.Decisions;
+import io.quorate.core.control.controller.Observations;
+import io.quorate.core.control.controller.PartitionReport;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Newcomer;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.PartitionState;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.Partitioning;

@@ -1,7 +1,7 @@
 package io.quorate.sim.cluster.session;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.Change;
+import io.quorate.core.control.metadata.Change;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.Ack;

@@ -1,7 +1,7 @@
 package io.quorate.sim.cluster.story;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.metadata.PartitionState;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.HashSlot;

@@ -1,8 +1,8 @@
 package io.quorate.sim.cluster.tables;
 
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.Placements;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.Placements;
+import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.membership.Sight;
 import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.control.Unfinished;

@@ -1,6 +1,6 @@
 package io.quorate.sim.cluster.transactions;
 
-import io.quorate.core.control.Rearrangement;
+import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.table.PipelineOrder;

@@ -1,8 +1,8 @@
 package io.quorate.sim.cluster.watermark;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.log.Entry;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;

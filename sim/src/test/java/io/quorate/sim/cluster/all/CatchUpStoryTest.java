@@ -2,9 +2,9 @@ package io.quorate.sim.cluster.all;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Rearrangement;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Message;
 import io.quorate.core.log.Replica;

@@ -2,12 +2,12 @@ package io.quorate.sim.cluster.all;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.LayoutPolicy;
-import io.quorate.core.control.Metadata;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Rearrangement;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.LayoutPolicy;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.TableEntry;
+import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.transport.ControlMessage;
 import io.quorate.core.rule.Rules;

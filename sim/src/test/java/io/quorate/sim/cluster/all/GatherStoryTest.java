@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.LayoutPolicy;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Spans;
+import io.quorate.core.control.metadata.LayoutPolicy;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Spans;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;

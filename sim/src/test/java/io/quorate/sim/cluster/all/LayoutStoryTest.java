@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Soak;
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.LayoutPolicy;
-import io.quorate.core.control.Placements;
-import io.quorate.core.control.Spans;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.LayoutPolicy;
+import io.quorate.core.control.metadata.Placements;
+import io.quorate.core.control.metadata.Spans;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.partition.GatherMode;
 import io.quorate.core.partition.HashSlot;

@@ -3,7 +3,7 @@ package io.quorate.sim.cluster.all;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.PartitionId;
+import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.rule.Rules;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Rearrangement;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.LogLimits;
 import io.quorate.core.node.Node;

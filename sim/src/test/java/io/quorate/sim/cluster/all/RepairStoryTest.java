@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.Condition;
-import io.quorate.core.control.PartitionState;
-import io.quorate.core.control.Rearrangement;
-import io.quorate.core.control.ReplicaSet;
+import io.quorate.core.control.metadata.Condition;
+import io.quorate.core.control.metadata.PartitionState;
+import io.quorate.core.control.metadata.ReplicaSet;
+import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Health;
 import io.quorate.core.node.metadata.NodeConfig;

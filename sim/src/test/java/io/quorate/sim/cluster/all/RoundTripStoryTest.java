@@ -2,7 +2,7 @@ package io.quorate.sim.cluster.all;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.LayoutPolicy;
+import io.quorate.core.control.metadata.LayoutPolicy;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.load.HotKeys;
 import io.quorate.sim.cluster.node.NodeProcess;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.TableEntry;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.identity.User;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.partition.HashSlot;

@@ -2,11 +2,11 @@ package io.quorate.sim.cluster.all;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.ControllerConfig;
-import io.quorate.core.control.LayoutPolicy;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.controller.ControllerConfig;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.LayoutPolicy;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.PartitionState;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.node.transport.ControlMessage;
 import io.quorate.core.rpc.MessageKind;

@@ -4,7 +4,7 @@ import static io.quorate.sim.workload.LuaCode.script;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.core.control.LayoutPolicy;
+import io.quorate.core.control.metadata.LayoutPolicy;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;

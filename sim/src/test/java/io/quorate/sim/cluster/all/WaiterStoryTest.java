@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.PartitionState;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;

@@ -3,8 +3,8 @@ package io.quorate.sim.cluster.all;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.Condition;
-import io.quorate.core.control.Rearrangement;
+import io.quorate.core.control.metadata.Condition;
+import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.node.admin.MemberRequests;

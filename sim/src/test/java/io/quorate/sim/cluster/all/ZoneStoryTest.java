@@ -2,9 +2,9 @@ package io.quorate.sim.cluster.all;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Rearrangement;
-import io.quorate.core.control.ReplicaSet;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.ReplicaSet;
+import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.rule.Rules;

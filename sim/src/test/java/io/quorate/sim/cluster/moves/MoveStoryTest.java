@@ -3,8 +3,8 @@ package io.quorate.sim.cluster.moves;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Metadata;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.control.ControlPlaneView;

@@ -3,9 +3,9 @@ package io.quorate.sim.cluster.story;
 import static io.quorate.sim.cluster.story.Story.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.control.Change;
-import io.quorate.core.control.Member;
-import io.quorate.core.control.PartitionState;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Member;
+import io.quorate.core.control.metadata.PartitionState;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.ReplicaLog;
 import io.quorate.sim.cluster.harness.OneTable;

@@ -1,6 +1,6 @@
 package io.quorate.sim.cluster.story;
 
-import io.quorate.core.control.ControllerConfig;
+import io.quorate.core.control.controller.ControllerConfig;
 import io.quorate.core.node.metadata.NodeConfig;
 import java.time.Duration;
 

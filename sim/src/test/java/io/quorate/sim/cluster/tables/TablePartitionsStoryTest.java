@@ -3,10 +3,10 @@ package io.quorate.sim.cluster.tables;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.backup.Gaps;
-import io.quorate.core.control.Change;
-import io.quorate.core.control.PartitionId;
-import io.quorate.core.control.Placements;
-import io.quorate.core.control.ReplicaSet;
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Placements;
+import io.quorate.core.control.metadata.ReplicaSet;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Message;
