@@ -1,12 +1,11 @@
 package io.quorate.sim;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.User;
-import io.quorate.core.shard.request.Client;
+import io.quorate.sim.workload.DefaultClient;
 import io.quorate.sim.workload.Exchange;
 
 /// A client that sends one request.
-final class Asker implements Client {
+final class Asker implements DefaultClient {
     private final Exchange exchange;
     private boolean isAnswered;
 
@@ -22,10 +21,5 @@ final class Asker implements Client {
     public void reply(Reply reply) {
         isAnswered = true;
         exchange.answer(reply);
-    }
-
-    @Override
-    public User user() {
-        return User.DEFAULT;
     }
 }

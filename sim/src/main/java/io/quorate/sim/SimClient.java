@@ -1,13 +1,12 @@
 package io.quorate.sim;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.User;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.multi.MultiState;
-import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.Run;
+import io.quorate.sim.workload.DefaultClient;
 import io.quorate.sim.workload.Exchange;
 import io.quorate.sim.workload.Replies;
 import io.quorate.sim.workload.Workload;
@@ -41,7 +40,7 @@ final class SimClient {
     private boolean isGoingOn;
 
     /// A connection. Replies after its end are a violation.
-    private final class Session implements Client {
+    private final class Session implements DefaultClient {
         final Shard shard;
         final Connection connection;
         final ArrayDeque<Exchange> unanswered = new ArrayDeque<>();
@@ -63,11 +62,6 @@ final class SimClient {
             exchange.answer(reply);
             answers.answered(exchange, reply, shard.log());
             if (unanswered.isEmpty() && session == this) goOn(think());
-        }
-
-        @Override
-        public User user() {
-            return User.DEFAULT;
         }
 
         /// Closes the connection, even if requests are unanswered.

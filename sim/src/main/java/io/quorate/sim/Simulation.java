@@ -3,18 +3,15 @@ package io.quorate.sim;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.membership.MembershipStorm;
+import io.quorate.sim.run.Plan;
 import io.quorate.sim.run.SeedResult;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /// Runs seeds of a single node.
 public final class Simulation {
-    /// Rare events that must each happen somewhere in [#SEEDS_FOR_ALL_RARE_EVENTS] seeds. If one does not, the
-    /// simulation no longer tests what it was built to test.
-    public static final List<String> RARE_EVENTS = List.of(
+    private static final List<String> RARE_EVENTS = List.of(
             "a checkpoint is done",
             "a client leaves before it is answered",
             "a client leaves in the middle of MULTI",
@@ -62,16 +59,14 @@ public final class Simulation {
             "SegmentRecycled",
             "ShardStopped");
 
-    /// Number of seeds in which every one of [#RARE_EVENTS] happens.
+    /// Number of seeds in which every rare event of a [Plan] happens.
     public static final int SEEDS_FOR_ALL_RARE_EVENTS = 1_000;
 
-    /// Rules that no seed can show to be needed, each with the unit test that fails without the rule.
-    ///
-    /// There is only one. Recovery tells the batches that a crash leaves apart by the numbers of their segment and
-    /// of their first record. Two batches that agree in both exist only if a file is replaced by one of another
-    /// log.
-    public static final Map<Rule, String> UNIT_TESTED =
-            Collections.singletonMap(Rule.BATCHES_ARE_CHAINED, "RecoveryTest.aSegmentOfAnotherLogIsRefused");
+    /// No seed can show that batches must be chained. Recovery tells the batches that a crash leaves apart by
+    /// the numbers of their segment and of their first record. Two batches that agree in both exist only if a
+    /// file is replaced by one of another log.
+    public static final Plan PLAN = new Plan(Rule.of(Rule.Part.NODE), RARE_EVENTS, Simulation::run)
+            .tested(Rule.BATCHES_ARE_CHAINED, "RecoveryTest.aSegmentOfAnotherLogIsRefused");
 
     /// Rules of the failure detector, which [MembershipStorm] tests.
     private static final Set<Rule> MEMBERSHIP =
@@ -79,14 +74,9 @@ public final class Simulation {
 
     private Simulation() {}
 
-    /// Runs one seed with every rule in force. The same seed gives the same result.
-    public static SeedResult run(long seed) {
-        return new World(seed, Rules.ALL).run(seed);
-    }
-
-    /// Runs one seed with one rule switched off.
-    public static SeedResult runWithout(Rule rule, long seed) {
-        Rules rules = Rules.without(rule);
-        return MEMBERSHIP.contains(rule) ? MembershipStorm.run(seed, rules) : new World(seed, rules).run(seed);
+    private static SeedResult run(long seed, Rules rules) {
+        return MEMBERSHIP.stream().allMatch(rules::hold)
+                ? new World(seed, rules).run(seed)
+                : MembershipStorm.run(seed, rules);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Soak;
 import io.quorate.core.rule.Rule;
-import io.quorate.sim.run.SeedResult;
+import io.quorate.sim.run.Plan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,8 +14,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.BiFunction;
-import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 /// Checks that a simulation notices a rule that is switched off. Tests that use this class have the tag `rules`.
@@ -57,10 +55,7 @@ public final class KnownSeeds {
         return Soak.isOn() || !RARE.contains(rule);
     }
 
-    /// @param with runs a seed of the profile with all rules
-    /// @param without runs a seed of the profile without a rule
-    public static void assertCaught(
-            String profile, Rule rule, LongFunction<SeedResult> with, BiFunction<Rule, Long, SeedResult> without) {
+    public static void assertCaught(String profile, Rule rule, Plan plan) {
         String prefix = profile + "." + rule + "=";
         long known = lines().stream()
                 .filter(line -> line.startsWith(prefix))
@@ -72,7 +67,7 @@ public final class KnownSeeds {
                         LongStream.of(known),
                         LongStream.rangeClosed(1, SEEDS_MAX).filter(each -> each != known))
                 .limit(TRIES)
-                .filter(each -> without.apply(rule, each).violation().isPresent())
+                .filter(each -> plan.runWithout(rule, each).violation().isPresent())
                 .findFirst();
         String wayOut = Soak.isOn()
                 ? "The simulator needs a likelier fault, or a sharper check"
@@ -82,7 +77,7 @@ public final class KnownSeeds {
                 .isPresent();
         long seed = catching.getAsLong();
         if (seed == known) return;
-        assertThat(with.apply(seed).violation())
+        assertThat(plan.run(seed).violation())
                 .as("./quorate sim --profile %s --seed %d fails with all rules, too", profile, seed)
                 .isEmpty();
         if (Soak.isOn()) renew(prefix, seed);

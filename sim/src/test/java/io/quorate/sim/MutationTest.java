@@ -16,7 +16,7 @@ class MutationTest {
 
     static Stream<Rule> simulated() {
         return Rule.of(Rule.Part.NODE).stream()
-                .filter(rule -> !Simulation.UNIT_TESTED.containsKey(rule))
+                .filter(rule -> !Simulation.PLAN.unitTested().containsKey(rule))
                 .filter(KnownSeeds::isSought);
     }
 
@@ -24,12 +24,12 @@ class MutationTest {
     @MethodSource("simulated")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("node", rule, Simulation::run, Simulation::runWithout);
+        KnownSeeds.assertCaught("node", rule, Simulation.PLAN);
     }
 
     @Test
     void theUnitTestOfEveryOtherRuleExists() throws ReflectiveOperationException {
-        for (String test : Simulation.UNIT_TESTED.values()) {
+        for (String test : Simulation.PLAN.unitTested().values()) {
             String[] classAndMethod = test.split("\\.", 2);
             assertThat(Class.forName("io.quorate.core.commitlog." + classAndMethod[0])
                             .getDeclaredMethod(classAndMethod[1])

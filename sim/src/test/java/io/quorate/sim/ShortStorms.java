@@ -49,24 +49,24 @@ class ShortStorms {
     /// `sim/mutants.sh` reads the names of the profiles from this switch.
     private static SeedResult run(String profile, long seed) {
         return switch (profile) {
-            case "node" -> Simulation.run(seed);
+            case "node" -> Simulation.PLAN.run(seed);
             case "membership" -> MembershipStorm.run(seed, Rules.ALL);
-            case "log" -> ClusterSimulation.run(seed);
-            case "commands" -> CommandSimulation.run(seed);
-            case "tables" -> TableSimulation.run(seed);
-            case "quorum" -> QuorumSimulation.run(seed);
-            case "watermark" -> WatermarkSimulation.run(seed);
-            case "lock" -> LockSimulation.run(seed);
-            case "once" -> OnceSimulation.run(seed);
-            case "session" -> SessionSimulation.run(seed);
-            case "transactions" -> TransactionSimulation.run(seed);
-            case "moves" -> MoveSimulation.run(seed);
-            case "feed" -> FeedSimulation.run(seed);
-            case "programs" -> ProgramSimulation.run(seed);
-            case "clocks" -> ClockSimulation.run(seed);
-            case "outage" -> OutageSimulation.run(seed);
-            case "admin" -> AdminSimulation.run(seed);
-            case "all" -> AllSimulation.run(seed);
+            case "log" -> ClusterSimulation.PLAN.run(seed);
+            case "commands" -> CommandSimulation.PLAN.run(seed);
+            case "tables" -> TableSimulation.PLAN.run(seed);
+            case "quorum" -> QuorumSimulation.PLAN.run(seed);
+            case "watermark" -> WatermarkSimulation.PLAN.run(seed);
+            case "lock" -> LockSimulation.PLAN.run(seed);
+            case "once" -> OnceSimulation.PLAN.run(seed);
+            case "session" -> SessionSimulation.PLAN.run(seed);
+            case "transactions" -> TransactionSimulation.PLAN.run(seed);
+            case "moves" -> MoveSimulation.PLAN.run(seed);
+            case "feed" -> FeedSimulation.PLAN.run(seed);
+            case "programs" -> ProgramSimulation.PLAN.run(seed);
+            case "clocks" -> ClockSimulation.PLAN.run(seed);
+            case "outage" -> OutageSimulation.PLAN.run(seed);
+            case "admin" -> AdminSimulation.PLAN.run(seed);
+            case "all" -> AllSimulation.PLAN.run(seed);
             default -> throw new IllegalArgumentException("--storms: there is no profile '" + profile + "'");
         };
     }

@@ -18,167 +18,79 @@ import io.quorate.sim.cluster.session.SessionSimulation;
 import io.quorate.sim.cluster.tables.TableSimulation;
 import io.quorate.sim.cluster.transactions.TransactionSimulation;
 import io.quorate.sim.cluster.watermark.WatermarkSimulation;
+import io.quorate.sim.run.Plan;
 import io.quorate.sim.run.SeedResult;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.LongFunction;
 
 /// The simulations that `quorate sim` can run.
 @SuppressWarnings("ImmutableEnumChecker") // lists that nobody changes, and functions without state
 public enum Profile {
     /// A single node: commands, shard, storage path.
-    NODE(
-            Rule.of(Rule.Part.NODE),
-            Simulation.RARE_EVENTS,
-            Simulation.UNIT_TESTED,
-            Simulation::run,
-            Simulation::runWithout),
+    NODE(Simulation.PLAN),
     /// A cluster: the replication of logs.
-    LOG(
-            ClusterSimulation.RULES,
-            ClusterSimulation.RARE_EVENTS,
-            ClusterSimulation.UNIT_TESTED,
-            ClusterSimulation::run,
-            ClusterSimulation::runWithout),
+    LOG(ClusterSimulation.PLAN),
     /// A cluster whose nodes run commands: shards above replicas.
-    COMMANDS(
-            CommandSimulation.RULES,
-            CommandSimulation.RARE_EVENTS,
-            Map.of(),
-            CommandSimulation::run,
-            CommandSimulation::runWithout),
+    COMMANDS(CommandSimulation.PLAN),
     /// A cluster with its own control plane, whose tables are created, altered and dropped while their keys are used.
-    TABLES(
-            TableSimulation.RULES,
-            TableSimulation.RARE_EVENTS,
-            Map.of(),
-            TableSimulation::run,
-            TableSimulation::runWithout),
+    TABLES(TableSimulation.PLAN),
     /// A cluster with a table that has no leaders.
-    QUORUM(
-            QuorumSimulation.RULES,
-            QuorumSimulation.RARE_EVENTS,
-            QuorumSimulation.UNIT_TESTED,
-            QuorumSimulation::run,
-            QuorumSimulation::runWithout),
+    QUORUM(QuorumSimulation.PLAN),
     /// A cluster whose watermarks are asked for all the time, of a table with leaders or without.
-    WATERMARK(
-            WatermarkSimulation.RULES,
-            WatermarkSimulation.RARE_EVENTS,
-            WatermarkSimulation.UNIT_TESTED,
-            WatermarkSimulation::run,
-            WatermarkSimulation::runWithout),
+    WATERMARK(WatermarkSimulation.PLAN),
     /// A cluster whose clients contend for locks.
-    LOCK(LockSimulation.RULES, LockSimulation.RARE_EVENTS, Map.of(), LockSimulation::run, LockSimulation::runWithout),
+    LOCK(LockSimulation.PLAN),
     /// A cluster whose clients read causally from any copy.
-    SESSION(
-            SessionSimulation.RULES,
-            SessionSimulation.RARE_EVENTS,
-            SessionSimulation.UNIT_TESTED,
-            SessionSimulation::run,
-            SessionSimulation::runWithout),
+    SESSION(SessionSimulation.PLAN),
     /// A cluster whose clients repeat their writes under `ONCE`.
-    ONCE(OnceSimulation.RULES, OnceSimulation.RARE_EVENTS, Map.of(), OnceSimulation::run, OnceSimulation::runWithout),
+    ONCE(OnceSimulation.PLAN),
     /// A cluster whose clients use keys of several partitions at once.
-    TRANSACTIONS(
-            TransactionSimulation.RULES,
-            TransactionSimulation.RARE_EVENTS,
-            TransactionSimulation.UNIT_TESTED,
-            TransactionSimulation::run,
-            TransactionSimulation::runWithout),
+    TRANSACTIONS(TransactionSimulation.PLAN),
     /// A cluster whose partitions split and merge, and whose tables change their placement.
-    MOVES(
-            MoveSimulation.RULES,
-            MoveSimulation.RARE_EVENTS,
-            MoveSimulation.UNIT_TESTED,
-            MoveSimulation::run,
-            MoveSimulation::runWithout),
+    MOVES(MoveSimulation.PLAN),
     /// A cluster with a change feed, whose table splits and moves.
-    FEED(
-            FeedSimulation.RULES,
-            FeedSimulation.RARE_EVENTS,
-            FeedSimulation.UNIT_TESTED,
-            FeedSimulation::run,
-            FeedSimulation::runWithout),
+    FEED(FeedSimulation.PLAN),
     /// A cluster that must answer generated programs as one Redis does.
-    PROGRAMS(
-            ProgramSimulation.RULES,
-            ProgramSimulation.RARE_EVENTS,
-            ProgramSimulation.UNIT_TESTED,
-            ProgramSimulation::run,
-            ProgramSimulation::runWithout),
+    PROGRAMS(ProgramSimulation.PLAN),
     /// A cluster that loses nodes for good, so that tables lose their majority.
-    OUTAGE(
-            OutageSimulation.RULES,
-            OutageSimulation.RARE_EVENTS,
-            Map.of(),
-            OutageSimulation::run,
-            OutageSimulation::runWithout),
+    OUTAGE(OutageSimulation.PLAN),
     /// Clusters of each kind whose clocks go wrong.
-    CLOCKS(
-            ClockSimulation.RULES,
-            ClockSimulation.RARE_EVENTS,
-            Map.of(),
-            ClockSimulation::run,
-            ClockSimulation::runWithout),
+    CLOCKS(ClockSimulation.PLAN),
     /// Whole nodes with careless operators, diagnostics and upgrades.
-    ADMIN(
-            AdminSimulation.RULES,
-            AdminSimulation.RARE_EVENTS,
-            Map.of(),
-            AdminSimulation::run,
-            AdminSimulation::runWithout),
+    ADMIN(AdminSimulation.PLAN),
     /// Whole nodes with the real control plane, under all workloads and faults.
-    ALL(
-            AllSimulation.RULES,
-            AllSimulation.RARE_EVENTS,
-            AllSimulation.UNIT_TESTED,
-            AllSimulation::run,
-            AllSimulation::runWithout);
+    ALL(AllSimulation.PLAN);
 
-    private final List<Rule> rules;
-    private final List<String> rareEvents;
-    private final Map<Rule, String> unitTested;
-    private final LongFunction<SeedResult> simulation;
-    private final MutationTable.Mutant mutant;
+    private final Plan plan;
 
-    Profile(
-            List<Rule> rules,
-            List<String> rareEvents,
-            Map<Rule, String> unitTested,
-            LongFunction<SeedResult> simulation,
-            MutationTable.Mutant mutant) {
-        this.rules = rules;
-        this.rareEvents = rareEvents;
-        this.unitTested = unitTested;
-        this.simulation = simulation;
-        this.mutant = mutant;
+    Profile(Plan plan) {
+        this.plan = plan;
     }
 
     /// Runs one seed with every rule in force.
     SeedResult run(long seed) {
-        return simulation.apply(seed);
+        return plan.run(seed);
     }
 
     /// Runs one seed with one rule switched off.
     SeedResult runWithout(Rule rule, long seed) {
-        return mutant.run(rule, seed);
+        return plan.runWithout(rule, seed);
     }
 
     /// The rules that this profile tests.
     public List<Rule> rules() {
-        return rules;
+        return plan.rules();
     }
 
     /// Events that must happen in some of many seeds.
     List<String> rareEvents() {
-        return rareEvents;
+        return plan.rareEvents();
     }
 
     /// The unit tests for rules that no seed can show to be needed.
     Map<Rule, String> unitTested() {
-        return unitTested;
+        return plan.unitTested();
     }
 
     /// The name on the command line.

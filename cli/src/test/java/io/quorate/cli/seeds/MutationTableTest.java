@@ -38,8 +38,10 @@ class MutationTableTest {
     @Test
     void ruleThatNoSeedCanBreakIsAnsweredForByItsUnitTest() throws InterruptedException {
         run((dropped, seed) -> result(seed, true));
-        Simulation.UNIT_TESTED.forEach((rule, test) ->
-                assertThat(out.toString()).containsPattern(rule.mutation() + " +-  unit test " + test + "\n"));
+        Simulation.PLAN
+                .unitTested()
+                .forEach((rule, test) ->
+                        assertThat(out.toString()).containsPattern(rule.mutation() + " +-  unit test " + test + "\n"));
     }
 
     @Test

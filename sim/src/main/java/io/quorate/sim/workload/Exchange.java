@@ -43,7 +43,7 @@ public record Exchange(byte[][] request, Consumer<Reply> onReply, Runnable onLos
     }
 
     /// The words of a request as bytes.
-    static byte[][] request(String... words) {
+    public static byte[][] request(String... words) {
         byte[][] request = new byte[words.length][];
         for (int i = 0; i < words.length; i++) request[i] = words[i].getBytes(StandardCharsets.UTF_8);
         return request;

@@ -18,13 +18,13 @@ import io.quorate.sim.cluster.node.Convergence;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Chance;
+import io.quorate.sim.run.Plan;
 import io.quorate.sim.run.SeedResult;
 import java.util.List;
 
 /// Runs seeds of whole nodes under faults, with few clients and careless operators.
 public final class AdminSimulation {
-    /// Rare events that must each happen somewhere in a thousand seeds.
-    public static final List<String> RARE_EVENTS = List.of(
+    private static final List<String> RARE_EVENTS = List.of(
             Arrivals.REFUSED,
             Diagnostics.DISCARD_LISTED,
             Diagnostics.LOSS_LISTED,
@@ -37,27 +37,14 @@ public final class AdminSimulation {
             TableChanges.REFUSED,
             UserLimits.REFUSED);
 
-    /// The rules that this simulation tests.
-    public static final List<Rule> RULES = List.of(Rule.LIBRARIES_CHANGE_IN_TURN);
+    public static final Plan PLAN = new Plan(List.of(Rule.LIBRARIES_CHANGE_IN_TURN), RARE_EVENTS, AdminSimulation::run);
 
     private static final long STORM_NANOS_MIN = 30_000_000_000L;
 
     private AdminSimulation() {}
 
-    /// Runs one seed with every rule in force. The same seed gives the same result.
-    public static SeedResult run(long seed) {
-        return run(seed, Rules.ALL);
-    }
-
-    /// Runs one seed with one rule switched off.
-    public static SeedResult runWithout(Rule rule, long seed) {
-        return run(seed, Rules.without(rule));
-    }
-
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<NodeProcess>(
-                        seed, run -> cluster(run, run.faults().in(rules)))
-                .run(STORM_NANOS_MIN, 0);
+        return new ClusterRun<NodeProcess>(seed, rules, AdminSimulation::cluster).run(STORM_NANOS_MIN, 0);
     }
 
     private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {

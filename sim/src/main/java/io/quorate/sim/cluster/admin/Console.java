@@ -44,11 +44,7 @@ public final class Console implements ClusterWorkload {
 
     /// Acts again and again while the storm lasts, each time at any node that lets clients in.
     void repeat(long thinkNanosMax, Consumer<NodeProcess> act) {
-        run.after(chance.between(1, thinkNanosMax), () -> {
-            if (!run.isOpen()) return;
-            any().ifPresent(act.andThen(this::delaySeldom));
-            repeat(thinkNanosMax, act);
-        });
+        run.repeat(() -> chance.between(1, thinkNanosMax), () -> any().ifPresent(act.andThen(this::delaySeldom)));
     }
 
     private void delaySeldom(NodeProcess process) {
@@ -86,7 +82,7 @@ public final class Console implements ClusterWorkload {
 
     /// The process of any node; empty if that node is down, or lets no clients in.
     Optional<NodeProcess> any() {
-        return run.fleet().process(run.fleet().any(chance)).filter(NodeProcess::admitsClients);
+        return run.fleet().anyProcess(chance).filter(NodeProcess::admitsClients);
     }
 
     /// @param then takes the answer; not called if the process ends first

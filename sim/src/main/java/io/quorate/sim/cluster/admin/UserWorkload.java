@@ -61,7 +61,7 @@ public final class UserWorkload implements ClusterWorkload {
     public void begin() {
         callers.repeat(THINK_NANOS_MAX, _ -> {
             for (int count = 1 + chance.below(2); count > 0; count--) {
-                run.fleet().process(run.fleet().any(chance)).ifPresent(this::change);
+                run.fleet().anyProcess(chance).ifPresent(this::change);
             }
         });
         callers.repeat(THINK_NANOS_MAX, this::writeForeignKey);

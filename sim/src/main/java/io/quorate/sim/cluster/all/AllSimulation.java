@@ -53,11 +53,9 @@ import io.quorate.sim.cluster.transactions.CommitFaults;
 import io.quorate.sim.cluster.transactions.MoveWorkload;
 import io.quorate.sim.cluster.watermark.WatermarkClients;
 import io.quorate.sim.run.Chance;
+import io.quorate.sim.run.Plan;
 import io.quorate.sim.run.SeedResult;
-import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -81,8 +79,7 @@ import java.util.stream.Stream;
 public final class AllSimulation {
     static final String EVERYTHING = "all workloads run at once";
 
-    /// Rare events that must each happen somewhere in a thousand seeds.
-    public static final List<String> RARE_EVENTS = List.of(
+    private static final List<String> RARE_EVENTS = List.of(
             EVERYTHING,
             Ailments.ABSENT,
             Ailments.CONDITION + "DEAD",
@@ -139,8 +136,7 @@ public final class AllSimulation {
             "the power of all nodes goes",
             "the store fails");
 
-    /// The rules that this simulation tests.
-    public static final List<Rule> RULES = Stream.concat(
+    private static final List<Rule> RULES = Stream.concat(
                     Stream.of(Rule.LIBRARIES_CHANGE_IN_TURN, Rule.REPLY_AWAITS_STAMP, Rule.CONTRADICTED_BOUND_REFUSES),
                     Stream.of(
                                     Rule.Part.REPAIR,
@@ -153,8 +149,9 @@ public final class AllSimulation {
                             .flatMap(part -> Rule.of(part).stream()))
             .toList();
 
-    /// The rules that need a rare order of events, each with the test that fails without it.
-    public static final Map<Rule, String> UNIT_TESTED = Collections.unmodifiableMap(unitTested());
+    /// Stories test the rules that need a rare order of events.
+    public static final Plan PLAN = new Plan(RULES, RARE_EVENTS, AllSimulation::run)
+            .tested(Rule.of(Rule.Part.GATHERING), "GatherStoryTest.aStoryFailsWithoutItsRule");
 
     private static final long STORM_NANOS_MIN = 25_000_000_000L;
 
@@ -169,38 +166,21 @@ public final class AllSimulation {
 
     private AllSimulation() {}
 
-    private static Map<Rule, String> unitTested() {
-        Map<Rule, String> tests = new EnumMap<>(Rule.class);
-        for (Rule rule : Rule.of(Rule.Part.GATHERING)) tests.put(rule, "GatherStoryTest.aStoryFailsWithoutItsRule");
-        return tests;
-    }
-
-    /// Runs one seed with every rule in force. The same seed gives the same result.
-    public static SeedResult run(long seed) {
-        return run(seed, Rules.ALL);
-    }
-
-    /// Runs one seed with one rule switched off.
-    public static SeedResult runWithout(Rule rule, long seed) {
-        return run(seed, Rules.without(rule));
-    }
-
-    /// As [#run(long)], with one shard whatever the seed would draw.
+    /// As [Plan#run], with one shard whatever the seed would draw.
     static SeedResult runWithOneShard(long seed) {
         return new ClusterRun<NodeProcess>(seed, run -> {
                     run.useShards(1, 1);
-                    return cluster(run, run.faults().in(Rules.ALL), seed);
+                    return cluster(run, run.faults().in(Rules.ALL));
                 })
                 .run(STORM_NANOS_MIN, 0);
     }
 
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<NodeProcess>(
-                        seed, run -> cluster(run, run.faults().in(rules), seed))
-                .run(STORM_NANOS_MIN, 0);
+        return new ClusterRun<NodeProcess>(seed, rules, AllSimulation::cluster).run(STORM_NANOS_MIN, 0);
     }
 
-    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules, long seed) {
+    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
+        long seed = run.seed();
         boolean hasEverything = seed % 8 == 0;
         boolean hasRegions = Math.floorMod(seed, 5) == 3;
         // Local quorums promise nothing about the writes of a node that is replaced.

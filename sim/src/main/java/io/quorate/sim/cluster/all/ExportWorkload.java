@@ -158,7 +158,7 @@ final class ExportWorkload implements ClusterWorkload {
     // ---- Backups ----
 
     private void backUp(Consumer<OrderedStore.Outcome> failed) {
-        NodeProcess process = run.fleet().process(run.fleet().any(chance)).orElse(null);
+        NodeProcess process = run.fleet().anyProcess(chance).orElse(null);
         if (backingUp != null || process == null) return;
         backingUp = process;
         var backup = new Backup(process.life());

@@ -2,20 +2,18 @@ package io.quorate.sim.cluster.all;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.User;
 import io.quorate.core.overload.AdmissionQueue;
-import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.cluster.node.NodeProcess;
-import java.nio.charset.StandardCharsets;
+import io.quorate.sim.workload.DefaultClient;
+import io.quorate.sim.workload.Exchange;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A connection that takes its turns in an [AdmissionQueue], as those of the server do.
-public final class FloodClient implements Client {
+public final class FloodClient implements DefaultClient {
     private final NodeProcess process;
     private final Connection connection;
     private final AdmissionQueue.Place place;
@@ -53,11 +51,7 @@ public final class FloodClient implements Client {
     private void readOn() {
         while (!input.isEmpty() && place.lets()) {
             process.shard(connection)
-                    .receive(
-                            connection,
-                            Stream.of(input.remove().split(" ", -1))
-                                    .map(word -> word.getBytes(StandardCharsets.UTF_8))
-                                    .toArray(byte[][]::new));
+                    .receive(connection, Exchange.request(input.remove().split(" ", -1)));
             place.took(connection.busyCount());
             onTurn.accept(isRefused);
         }
@@ -85,10 +79,5 @@ public final class FloodClient implements Client {
         Reply refusal = place.refusal(command);
         isRefused = refusal != null;
         return refusal;
-    }
-
-    @Override
-    public User user() {
-        return User.DEFAULT;
     }
 }

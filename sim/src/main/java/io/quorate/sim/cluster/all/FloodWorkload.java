@@ -61,7 +61,7 @@ final class FloodWorkload implements ClusterWorkload {
         callers.repeat(
                 PAUSE_NANOS_MAX,
                 _ -> run.fleet()
-                        .process(run.fleet().any(chance))
+                        .anyProcess(chance)
                         .filter(NodeProcess::admitsClients)
                         .ifPresent(process -> process.life().after(0, () -> {
                             burst(process);

@@ -65,7 +65,7 @@ final class PublishWorkload implements ClusterWorkload {
     @Override
     public void begin() {
         if (!run.isOpen()) return;
-        run.fleet().process(run.fleet().any(chance)).ifPresent(process -> publish(process, process.nextShard()));
+        run.fleet().anyProcess(chance).ifPresent(process -> publish(process, process.nextShard()));
         run.after(chance.between(1, THINK_NANOS_MAX), this::begin);
     }
 

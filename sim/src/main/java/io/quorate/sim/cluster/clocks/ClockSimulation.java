@@ -7,7 +7,6 @@ import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.SimProcess;
 import io.quorate.sim.cluster.log.Cluster;
 import io.quorate.sim.cluster.log.ReplicaProcess;
-import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.quorum.QuorumCluster;
 import io.quorate.sim.cluster.quorum.QuorumCounters;
@@ -15,10 +14,14 @@ import io.quorate.sim.cluster.quorum.QuorumMembers;
 import io.quorate.sim.cluster.quorum.QuorumProcess;
 import io.quorate.sim.cluster.quorum.QuorumRegisters;
 import io.quorate.sim.cluster.quorum.QuorumSiblings;
+import io.quorate.sim.cluster.quorum.QuorumTable;
+import io.quorate.sim.cluster.quorum.QuorumWork;
 import io.quorate.sim.cluster.watermark.WatermarkClients;
+import io.quorate.sim.run.Chance;
+import io.quorate.sim.run.Plan;
 import io.quorate.sim.run.SeedResult;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /// Runs seeds of clusters whose clocks go wrong ([ClockFaults]), beside all other faults. No promise may break but
 /// those for which `TABLE EXPLAIN` names a clock.
@@ -34,11 +37,7 @@ public final class ClockSimulation {
     /// Number of seeds after which the kinds of clusters repeat.
     public static final int KINDS = 8;
 
-    /// The rules of a node's time.
-    public static final List<Rule> RULES = Rule.of(Rule.Part.CLOCK);
-
-    /// Rare events that must each happen somewhere in a thousand seeds.
-    public static final List<String> RARE_EVENTS = List.of(
+    private static final List<String> RARE_EVENTS = List.of(
             ClockFaults.AHEAD,
             ClockFaults.BACK,
             ClockFaults.DRIFTS,
@@ -49,56 +48,34 @@ public final class ClockSimulation {
             ClockClients.FENCED,
             ClockClients.RETRIED);
 
+    public static final Plan PLAN = new Plan(Rule.of(Rule.Part.CLOCK), RARE_EVENTS, ClockSimulation::run);
+
     private ClockSimulation() {}
-
-    /// Runs one seed with every rule in force. The same seed gives the same result.
-    public static SeedResult run(long seed) {
-        return run(seed, Rules.ALL);
-    }
-
-    /// Runs one seed with one rule switched off.
-    public static SeedResult runWithout(Rule rule, long seed) {
-        return run(seed, Rules.without(rule));
-    }
 
     private static SeedResult run(long seed, Rules rules) {
         return switch (Math.floorMod(seed, KINDS)) {
-            case 1 ->
-                ClockSimulation.<ReplicaProcess>withFaults(
-                        seed, run -> new Cluster(run, run.faults().in(rules)));
-            case 2 ->
-                ClockSimulation.<QuorumProcess>withFaults(
-                        seed, run -> new QuorumCluster(run, run.faults().in(rules), QuorumRegisters::new));
-            case 3 ->
-                ClockSimulation.<QuorumProcess>withFaults(
-                        seed, run -> new QuorumCluster(run, run.faults().in(rules), QuorumSiblings::new));
-            case 5 ->
-                ClockSimulation.<QuorumProcess>withFaults(
-                        seed, run -> new QuorumCluster(run, run.faults().in(rules), QuorumCounters::new));
-            case 6 ->
-                ClockSimulation.<QuorumProcess>withFaults(
-                        seed, run -> new QuorumCluster(run, run.faults().in(rules), QuorumMembers::new));
-            case 7 ->
-                ClockSimulation.<NodeProcess>withFaults(
-                        seed, run -> new NodeCluster(run, run.faults().in(rules)).with(new WatermarkClients(run)));
+            case 1 -> ClockSimulation.<ReplicaProcess>withFaults(seed, rules, Cluster::new);
+            case 2 -> withoutLeaders(seed, rules, QuorumRegisters::new);
+            case 3 -> withoutLeaders(seed, rules, QuorumSiblings::new);
+            case 5 -> withoutLeaders(seed, rules, QuorumCounters::new);
+            case 6 -> withoutLeaders(seed, rules, QuorumMembers::new);
+            case 7 -> ClockSimulation.<NodeProcess>withFaults(seed, rules, WatermarkClients::cluster);
             case 4 ->
-                new ClusterRun<NodeProcess>(
-                                seed,
-                                run -> ClockWorkload.cluster(run, run.faults().in(rules), false))
-                        .run();
+                new ClusterRun<NodeProcess>(seed, rules, (run, its) -> ClockWorkload.cluster(run, its, false)).run();
             default ->
-                new ClusterRun<NodeProcess>(
-                                seed,
-                                run -> ClockWorkload.cluster(run, run.faults().in(rules), true))
-                        .run();
+                new ClusterRun<NodeProcess>(seed, rules, (run, its) -> ClockWorkload.cluster(run, its, true)).run();
         };
     }
 
+    private static SeedResult withoutLeaders(long seed, Rules rules, BiFunction<QuorumTable, Chance, QuorumWork> work) {
+        return ClockSimulation.<QuorumProcess>withFaults(seed, rules, (run, its) -> new QuorumCluster(run, its, work));
+    }
+
     private static <P extends SimProcess> SeedResult withFaults(
-            long seed, Function<ClusterRun<P>, ClusterRun.Scenario<P>> scenarios) {
-        return new ClusterRun<P>(seed, run -> {
+            long seed, Rules rules, BiFunction<ClusterRun<P>, Rules, ClusterRun.Scenario<P>> scenarios) {
+        return new ClusterRun<P>(seed, rules, (run, its) -> {
                     new ClockFaults(run).begin();
-                    return scenarios.apply(run);
+                    return scenarios.apply(run, its);
                 })
                 .run();
     }

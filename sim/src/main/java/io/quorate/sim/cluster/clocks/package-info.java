@@ -2,8 +2,8 @@
 ///
 /// Begin at [ClockSimulation].
 ///
-/// May use `cluster.fault`, `cluster.harness`, `cluster.log`, `cluster.node`, `cluster.quorum`, `cluster.watermark`,
-/// `core`, `fault`, `machine`, `run`, `verify`, `workload`.
+/// May use `cluster.fault`, `cluster.harness`, `cluster.log`, `cluster.node`, `cluster.quorum`,
+/// `cluster.watermark`, `core`, `machine`, `run`, `verify`, `workload`.
 @NullMarked
 package io.quorate.sim.cluster.clocks;
 

@@ -2,13 +2,12 @@ package io.quorate.sim.cluster.commands;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.identity.User;
 import io.quorate.core.shard.Shard;
-import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Chance;
+import io.quorate.sim.workload.DefaultClient;
 import io.quorate.sim.workload.Exchange;
 import io.quorate.sim.workload.Replies;
 import io.quorate.sim.workload.Workload;
@@ -50,7 +49,7 @@ final class CommandClient {
     private long burstCount;
 
     /// A connection. Replies on a connection that the client has left are ignored.
-    private final class Session implements Client {
+    private final class Session implements DefaultClient {
         final NodeProcess process;
         final ArrayDeque<Exchange> unanswered = new ArrayDeque<>();
 
@@ -101,11 +100,6 @@ final class CommandClient {
             Matcher known = LEADER.matcher(text);
             if (isPlain() && chance.oneIn(2)) isSentAway = false; // the client stays with this node
             leader = known.matches() ? new NodeId(Long.parseLong(known.group(1))) : null;
-        }
-
-        @Override
-        public User user() {
-            return User.DEFAULT;
         }
 
         /// Closes the connection, even if requests are unanswered.

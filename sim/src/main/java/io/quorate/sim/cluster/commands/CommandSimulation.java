@@ -4,14 +4,13 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.run.Plan;
 import io.quorate.sim.run.SeedResult;
 import java.util.List;
 
 /// Runs seeds of a cluster whose nodes run the real commands.
 public final class CommandSimulation {
-    /// Rare events that must each happen somewhere in a thousand seeds. If one does not, the simulation no longer tests
-    /// what it was built to test.
-    public static final List<String> RARE_EVENTS = List.of(
+    private static final List<String> RARE_EVENTS = List.of(
             "a client gives up waiting",
             "a client is sent elsewhere",
             "a collection is written while a former one of its key is swept",
@@ -63,7 +62,7 @@ public final class CommandSimulation {
 
     /// The rules that this simulation tests: the rules of the shard above a replica, of held replies, and of forwarded
     /// requests.
-    public static final List<Rule> RULES = List.of(
+    private static final List<Rule> RULES = List.of(
             Rule.NEWEST_IS_ON_TOP,
             Rule.APPLY_AFTER_COMMIT,
             Rule.REPLAY_ENDS_AT_COMMIT,
@@ -92,21 +91,11 @@ public final class CommandSimulation {
             Rule.LOST_CHANGE_DROPS_ALL,
             Rule.EARLY_DROP_IS_REPEATED);
 
+    public static final Plan PLAN = new Plan(RULES, RARE_EVENTS, CommandSimulation::run);
+
     private CommandSimulation() {}
 
-    /// Runs one seed with every rule in force. The same seed gives the same result.
-    public static SeedResult run(long seed) {
-        return run(seed, Rules.ALL);
-    }
-
-    /// Runs one seed with one rule switched off.
-    public static SeedResult runWithout(Rule rule, long seed) {
-        return run(seed, Rules.without(rule));
-    }
-
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<NodeProcess>(
-                        seed, run -> new CommandCluster(run, run.faults().in(rules)))
-                .run();
+        return new ClusterRun<NodeProcess>(seed, rules, CommandCluster::new).run();
     }
 }

@@ -1,16 +1,14 @@
 package io.quorate.sim.cluster.commands;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.User;
 import io.quorate.core.partition.Partitioning;
-import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Chance;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import io.quorate.sim.workload.DefaultClient;
+import io.quorate.sim.workload.Exchange;
 import java.util.function.Consumer;
 
 /// Elements on their way to clients that wait for them, at any node.
@@ -84,31 +82,19 @@ public final class Deliveries implements ClusterWorkload {
     /// @param then takes the reply; not called after an error, or if no reply comes
     private void ask(Consumer<Reply> then, String... words) {
         if (!run.isOpen()) return;
-        byte[][] request = Arrays.stream(words)
-                .map(word -> word.getBytes(StandardCharsets.UTF_8))
-                .toArray(byte[][]::new);
+        DefaultClient client = reply -> {
+            if (!(reply instanceof Reply.Error)) then.accept(reply);
+        };
         run.fleet()
-                .process(run.fleet().any(chance))
+                .anyProcess(chance)
                 .ifPresent(process -> process.life().after(0, () -> {
-                    Connection connection = process.connect(new Asker(then), Connection.Kind.PLAIN);
+                    Connection connection = process.connect(client, Connection.Kind.PLAIN);
                     connection.select(DATABASE);
                     process.life()
                             .after(
                                     TIMEOUT_NANOS,
                                     () -> process.shard(connection).disconnect(connection));
-                    process.shard(connection).receive(connection, request);
+                    process.shard(connection).receive(connection, Exchange.request(words));
                 }));
-    }
-
-    private record Asker(Consumer<Reply> then) implements Client {
-        @Override
-        public void reply(Reply reply) {
-            if (!(reply instanceof Reply.Error)) then.accept(reply);
-        }
-
-        @Override
-        public User user() {
-            return User.DEFAULT;
-        }
     }
 }

@@ -2,15 +2,14 @@ package io.quorate.sim.cluster.commands;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.identity.User;
 import io.quorate.core.partition.Partitioning;
-import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.workload.DefaultClient;
+import io.quorate.sim.workload.Exchange;
 import io.quorate.sim.workload.Replies;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -54,29 +53,16 @@ record ForwardingCheck(ClusterRun<NodeProcess> run, Partitioning partitioning) {
 
     /// The replies to a pipeline of increments; none unless all come in time.
     private List<Reply> increment(NodeId node, String key, int count) {
-        var client = new Collector(new ArrayList<>());
+        List<Reply> replies = new ArrayList<>();
+        DefaultClient client = replies::add;
         run.fleet()
                 .process(node)
                 .ifPresent(process -> process.life().after(0, () -> {
                     Connection connection = process.connect(client, Connection.Kind.PLAIN);
                     for (int i = 0; i < count; i++) {
-                        process.shard(connection).receive(connection, new byte[][] {
-                            "INCR".getBytes(StandardCharsets.UTF_8), key.getBytes(StandardCharsets.UTF_8)
-                        });
+                        process.shard(connection).receive(connection, Exchange.request("INCR", key));
                     }
                 }));
-        return run.await(() -> client.replies().size() == count, REQUESTS * RETRY_NANOS) ? client.replies() : List.of();
-    }
-
-    private record Collector(List<Reply> replies) implements Client {
-        @Override
-        public void reply(Reply reply) {
-            replies.add(reply);
-        }
-
-        @Override
-        public User user() {
-            return User.DEFAULT;
-        }
+        return run.await(() -> replies.size() == count, REQUESTS * RETRY_NANOS) ? replies : List.of();
     }
 }

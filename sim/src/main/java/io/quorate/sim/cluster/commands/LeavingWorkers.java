@@ -1,16 +1,14 @@
 package io.quorate.sim.cluster.commands;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.User;
 import io.quorate.core.partition.Partitioning;
-import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Chance;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import io.quorate.sim.workload.DefaultClient;
+import io.quorate.sim.workload.Exchange;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -37,14 +35,9 @@ public final class LeavingWorkers implements ClusterWorkload {
         tag = CommandClients.tagOf(partitioning, chance.below(partitioning.count()));
     }
 
-    /// Begins with the next worker after a pause.
     @Override
     public void begin() {
-        run.after(chance.between(0, PAUSE_NANOS_MAX), () -> {
-            if (!run.isOpen()) return;
-            waitAndLeave(tag + "left" + ++listCount);
-            begin();
-        });
+        run.repeat(() -> chance.between(0, PAUSE_NANOS_MAX), () -> waitAndLeave(tag + "left" + ++listCount));
     }
 
     private void waitAndLeave(String list) {
@@ -84,14 +77,12 @@ public final class LeavingWorkers implements ClusterWorkload {
     }
 
     private void onAnyNode(Consumer<NodeProcess> task) {
-        run.fleet()
-                .process(run.fleet().any(chance))
-                .ifPresent(process -> process.life().after(0, () -> task.accept(process)));
+        run.fleet().anyProcess(chance).ifPresent(process -> process.life().after(0, () -> task.accept(process)));
     }
 
     /// Sends one request on a connection of its own, which ends after the reply.
     private static Connection send(NodeProcess process, Consumer<Reply> then, String... words) {
-        var client = new Client() {
+        var client = new DefaultClient() {
             private @Nullable Connection connection;
 
             @Override
@@ -106,19 +97,11 @@ public final class LeavingWorkers implements ClusterWorkload {
             public void drop() {
                 if (connection != null) process.shard(connection).disconnect(connection);
             }
-
-            @Override
-            public User user() {
-                return User.DEFAULT;
-            }
         };
         Connection connection = process.connect(client, Connection.Kind.PLAIN);
         client.connection = connection;
         connection.select(DATABASE);
-        byte[][] request = Arrays.stream(words)
-                .map(word -> word.getBytes(StandardCharsets.UTF_8))
-                .toArray(byte[][]::new);
-        process.shard(connection).receive(connection, request);
+        process.shard(connection).receive(connection, Exchange.request(words));
         return connection;
     }
 }

@@ -1,14 +1,13 @@
 package io.quorate.sim.cluster.commands;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.User;
-import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.tracking.Tracker;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.node.SimShard;
 import io.quorate.sim.run.Chance;
+import io.quorate.sim.workload.DefaultClient;
 import io.quorate.sim.workload.Replies;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -55,7 +54,7 @@ final class NearClient {
     private record Asked(String key, boolean isRead, long nanos) {}
 
     /// A connection, with the cache that lives as long.
-    private final class Session implements Client, Tracker.Inbox {
+    private final class Session implements DefaultClient, Tracker.Inbox {
         final NodeProcess process;
         final SimShard shard;
         final Tracker tracker = new Tracker(this);
@@ -99,11 +98,6 @@ final class NearClient {
 
         private void store(String key, long value) {
             cache.put(key, new Cached(value));
-        }
-
-        @Override
-        public User user() {
-            return User.DEFAULT;
         }
 
         @Override
@@ -165,10 +159,7 @@ final class NearClient {
         run.after(chance.between(0, THINK_NANOS_MAX), this::act);
         Session now = session;
         if (now == null) {
-            session = run.fleet()
-                    .process(run.fleet().any(chance))
-                    .map(Session::new)
-                    .orElse(null);
+            session = run.fleet().anyProcess(chance).map(Session::new).orElse(null);
             return;
         }
         Asked oldest = now.unanswered.peek();

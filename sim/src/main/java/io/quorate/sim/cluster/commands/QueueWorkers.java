@@ -1,17 +1,15 @@
 package io.quorate.sim.cluster.commands;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.User;
 import io.quorate.core.partition.Partitioning;
-import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Chance;
-import java.nio.charset.StandardCharsets;
+import io.quorate.sim.workload.DefaultClient;
+import io.quorate.sim.workload.Exchange;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +65,7 @@ public final class QueueWorkers implements ClusterWorkload {
                 .findFirst();
     }
 
-    private final class Asker implements Client {
+    private final class Asker implements DefaultClient {
         private final boolean isWorker;
         private @Nullable NodeProcess process;
         private @Nullable Connection connection;
@@ -86,7 +84,7 @@ public final class QueueWorkers implements ClusterWorkload {
 
         void connect() {
             if (!run.isOpen()) return;
-            NodeProcess chosen = run.fleet().process(run.fleet().any(chance)).orElse(null);
+            NodeProcess chosen = run.fleet().anyProcess(chance).orElse(null);
             if (chosen == null) {
                 connectLater();
                 return;
@@ -105,10 +103,7 @@ public final class QueueWorkers implements ClusterWorkload {
                     ? new String[] {"BRPOP", urgent, usual, Double.toString(chance.between(50, WAIT_MILLIS_MAX) / 1e3)}
                     : new String[] {"LPUSH", chance.oneIn(2) ? urgent : usual, "job"};
             open = String.join(" ", words) + ", sent at " + run.nowNanos() + " ns, has no reply";
-            byte[][] request = Arrays.stream(words)
-                    .map(word -> word.getBytes(StandardCharsets.UTF_8))
-                    .toArray(byte[][]::new);
-            process.shard(connection).receive(connection, request);
+            process.shard(connection).receive(connection, Exchange.request(words));
         }
 
         @Override
@@ -117,11 +112,6 @@ public final class QueueWorkers implements ClusterWorkload {
             open = null;
             boolean isAtOnce = isWorker && !(reply instanceof Reply.Error);
             if (process != null) process.life().after(isAtOnce ? 0 : chance.between(0, PAUSE_NANOS_MAX), this::ask);
-        }
-
-        @Override
-        public User user() {
-            return User.DEFAULT;
         }
     }
 }

@@ -2,7 +2,7 @@
 ///
 /// Begin at [CommandSimulation].
 ///
-/// May use `cluster.check`, `cluster.control`, `cluster.fault`, `cluster.harness`, `cluster.node`, `core`, `fault`,
+/// May use `cluster.check`, `cluster.control`, `cluster.fault`, `cluster.harness`, `cluster.node`, `core`,
 /// `machine`, `run`, `workload`.
 @NullMarked
 package io.quorate.sim.cluster.commands;

@@ -212,10 +212,9 @@ public final class Ailments implements ClusterWorkload {
     /// Sends the request of an operator, who does not wait for the answer.
     private void ask(Rearrangement wish) {
         run.fleet()
-                .process(run.fleet().any(chance))
+                .anyProcess(chance)
                 .filter(process -> run.isOpen() && process.admitsClients())
-                .ifPresent(process ->
-                        process.life().after(0, () -> process.node().members().ask(wish, _ -> {})));
+                .ifPresent(process -> process.wish(wish));
     }
 
     /// Lets a node stand still for 400 of every 500 ms, until a time or the end of the storm.
@@ -239,7 +238,7 @@ public final class Ailments implements ClusterWorkload {
     }
 
     private void propose(Change change) {
-        run.fleet().process(run.fleet().any(chance)).ifPresent(process -> process.propose(change));
+        run.fleet().anyProcess(chance).ifPresent(process -> process.propose(change));
     }
 
     @Override

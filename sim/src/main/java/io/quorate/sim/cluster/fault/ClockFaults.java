@@ -34,8 +34,7 @@ public final class ClockFaults implements ClusterWorkload {
     /// Begins the faults. The four kinds take turns, so that each run has all of them.
     @Override
     public void begin() {
-        run.after(chance.between(SECOND_NANOS, PAUSE_NANOS_MAX), () -> {
-            if (!run.isOpen()) return;
+        run.repeat(() -> chance.between(SECOND_NANOS, PAUSE_NANOS_MAX), () -> {
             SimClocks clocks = chance.oneOf(run.fleet().nodes()).clocks();
             switch (turn++ % 4) {
                 case 0 -> jump(clocks, true);
@@ -49,7 +48,6 @@ public final class ClockFaults implements ClusterWorkload {
                     clocks.jump(-SECOND_NANOS);
                 }
             }
-            begin();
         });
     }
 

@@ -88,7 +88,7 @@ public final class Operator implements ClusterWorkload {
     }
 
     private void propose(Change change) {
-        run.fleet().process(run.fleet().any(run.chance())).ifPresent(process -> process.propose(change));
+        run.fleet().anyProcess(run.chance()).ifPresent(process -> process.propose(change));
     }
 
     /// True if a node votes on the log of `system`, as far as any node knows.

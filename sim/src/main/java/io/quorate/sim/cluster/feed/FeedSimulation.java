@@ -12,27 +12,29 @@ import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.transactions.CommitFaults;
 import io.quorate.sim.run.Chance;
+import io.quorate.sim.run.Plan;
 import io.quorate.sim.run.SeedResult;
-import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /// Runs seeds of a cluster with a change feed, whose table splits and moves under faults.
 public final class FeedSimulation {
-    /// Rare events that must each happen somewhere in a thousand seeds.
-    public static final List<String> RARE_EVENTS = Stream.concat(
+    private static final List<String> RARE_EVENTS = Stream.concat(
                     Stream.of(FeedWorkload.SCANNED, Reshaping.SPLIT, Reshaping.RELOCATED),
                     Stream.of("put", "patch", "changed", "del", "expired", "flush")
                             .map(kind -> FeedWorkload.EVENT + kind))
             .toList();
 
-    /// The rules that this simulation tests.
-    public static final List<Rule> RULES = Rule.of(Rule.Part.FEED);
-
-    /// The rules that need a rare order of events, each with the test that fails without it.
-    public static final Map<Rule, String> UNIT_TESTED = Collections.unmodifiableMap(unitTested());
+    /// Stories test the rules that need a rare order of events.
+    public static final Plan PLAN = new Plan(Rule.of(Rule.Part.FEED), RARE_EVENTS, FeedSimulation::run)
+            .tested(
+                    List.of(
+                            Rule.EVENTS_OUTLIVE_FLUSH,
+                            Rule.FAR_STAMP_IS_REFUSED,
+                            Rule.GAP_IS_REPORTED,
+                            Rule.SHARE_KNOWS_FEEDS,
+                            Rule.FEED_AWAITS_OLD_HOLDS),
+                    "FeedStoryTest.aStoryFailsWithoutItsRule");
 
     private static final long STORM_NANOS_MIN = 30_000_000_000L;
 
@@ -44,31 +46,8 @@ public final class FeedSimulation {
 
     private FeedSimulation() {}
 
-    private static Map<Rule, String> unitTested() {
-        Map<Rule, String> tests = new EnumMap<>(Rule.class);
-        for (Rule rule : List.of(
-                Rule.EVENTS_OUTLIVE_FLUSH,
-                Rule.FAR_STAMP_IS_REFUSED,
-                Rule.GAP_IS_REPORTED,
-                Rule.SHARE_KNOWS_FEEDS,
-                Rule.FEED_AWAITS_OLD_HOLDS)) tests.put(rule, "FeedStoryTest.aStoryFailsWithoutItsRule");
-        return tests;
-    }
-
-    /// Runs one seed with every rule in force. The same seed gives the same result.
-    public static SeedResult run(long seed) {
-        return run(seed, Rules.ALL);
-    }
-
-    /// Runs one seed with one rule switched off.
-    public static SeedResult runWithout(Rule rule, long seed) {
-        return run(seed, Rules.without(rule));
-    }
-
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<NodeProcess>(
-                        seed, run -> cluster(run, run.faults().in(rules)))
-                .run(STORM_NANOS_MIN, 0);
+        return new ClusterRun<NodeProcess>(seed, rules, FeedSimulation::cluster).run(STORM_NANOS_MIN, 0);
     }
 
     private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {

@@ -27,9 +27,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /// A run of a cluster with its nodes and faults, all drawn from one seed.
@@ -146,6 +148,11 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         nemesis = new Nemesis<>(this, scenario, chance.split());
     }
 
+    /// As above, for a scenario that takes the rules with the run's fault points.
+    public ClusterRun(long seed, Rules rules, BiFunction<ClusterRun<P>, Rules, Scenario<P>> scenarios) {
+        this(seed, run -> scenarios.apply(run, run.faults().in(rules)));
+    }
+
     public SeedResult run() {
         return run(STORM_NANOS_MIN, OPERATIONS_MIN);
     }
@@ -258,6 +265,15 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
 
     public void after(long delayNanos, Runnable action) {
         run.after(delayNanos, action);
+    }
+
+    /// Acts again and again while the storm lasts, each time after a pause.
+    public void repeat(LongSupplier pauseNanos, Runnable act) {
+        after(pauseNanos.getAsLong(), () -> {
+            if (!isOpen) return;
+            act.run();
+            repeat(pauseNanos, act);
+        });
     }
 
     public void runUntil(long nanos) {

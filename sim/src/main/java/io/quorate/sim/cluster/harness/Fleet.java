@@ -81,6 +81,11 @@ public final class Fleet<P extends SimProcess> {
         return chance.oneOf(nodes).id();
     }
 
+    /// The process of any node; empty if that node is down.
+    public Optional<P> anyProcess(Chance chance) {
+        return process(any(chance));
+    }
+
     // ---- The network ----
 
     public SimNetwork network() {

@@ -83,11 +83,11 @@ public final class LockClients implements ClusterWorkload {
     }
 
     private void flushLater() {
-        run.after(chance.between(1, FLUSH_NANOS_MAX), () -> {
-            if (!run.isOpen()) return;
-            ask(reply -> reply.filter(Reply.OK::equals).ifPresent(_ -> run.count("all keys are flushed")), "FLUSHALL");
-            flushLater();
-        });
+        run.repeat(
+                () -> chance.between(1, FLUSH_NANOS_MAX),
+                () -> ask(
+                        reply -> reply.filter(Reply.OK::equals).ifPresent(_ -> run.count("all keys are flushed")),
+                        "FLUSHALL"));
     }
 
     /// Takes a lock again and again, while a fault is about to strike.
@@ -131,8 +131,7 @@ public final class LockClients implements ClusterWorkload {
             if (isCreated && isComplaint) run.violate(List.of(lines) + " is answered " + text);
             then.accept(reply);
         };
-        Optional<NodeCall> call =
-                run.fleet().process(run.fleet().any(chance)).map(process -> new NodeCall(run, process, checked));
+        Optional<NodeCall> call = run.fleet().anyProcess(chance).map(process -> new NodeCall(run, process, checked));
         if (call.isEmpty()) {
             run.after(0, () -> then.accept(Optional.of(Reply.error("CLUSTERDOWN no connection"))));
         } else {

@@ -8,6 +8,7 @@ import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.run.Plan;
 import io.quorate.sim.run.SeedResult;
 import java.util.List;
 
@@ -16,8 +17,7 @@ import java.util.List;
 /// Odd seeds have wall clocks that are wrong by up to an hour, and jump. Even seeds have clocks that are right.
 /// [LockLog] checks the committed records, and [LockClients] the replies.
 public final class LockSimulation {
-    /// Rare events that must each happen somewhere in a thousand seeds.
-    public static final List<String> RARE_EVENTS = List.of(
+    private static final List<String> RARE_EVENTS = List.of(
             "a clock that is ahead ends the lease of an earlier reign",
             "a former holder is fenced",
             "a lease is renewed in another reign",
@@ -29,28 +29,16 @@ public final class LockSimulation {
             "all keys are flushed",
             "the power of all nodes goes");
 
-    /// The rules that this simulation tests.
-    public static final List<Rule> RULES = Rule.of(Rule.Part.LOCK);
+    public static final Plan PLAN = new Plan(Rule.of(Rule.Part.LOCK), RARE_EVENTS, LockSimulation::run);
 
     private LockSimulation() {}
 
-    /// Runs one seed with every rule in force. The same seed gives the same result.
-    public static SeedResult run(long seed) {
-        return run(seed, Rules.ALL);
-    }
-
-    /// Runs one seed with one rule switched off.
-    public static SeedResult runWithout(Rule rule, long seed) {
-        return run(seed, Rules.without(rule));
-    }
-
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<NodeProcess>(
-                        seed, run -> cluster(run, run.faults().in(rules), seed % 2 == 0))
-                .run();
+        return new ClusterRun<NodeProcess>(seed, rules, LockSimulation::cluster).run();
     }
 
-    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules, boolean areClocksRight) {
+    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
+        boolean areClocksRight = run.seed() % 2 == 0;
         var clocks = areClocksRight
                 ? new NodeCluster.Clocks(Draws.WALL_RIGHT_NANOS, false, LeaseTerms.NONE)
                 : NodeCluster.Clocks.WRONG;

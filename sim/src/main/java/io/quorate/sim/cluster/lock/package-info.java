@@ -2,7 +2,7 @@
 ///
 /// Begin at [LockSimulation].
 ///
-/// May use `cluster.fault`, `cluster.harness`, `cluster.node`, `core`, `fault`, `run`, `workload`.
+/// May use `cluster.fault`, `cluster.harness`, `cluster.node`, `core`, `run`, `workload`.
 @NullMarked
 package io.quorate.sim.cluster.lock;
 

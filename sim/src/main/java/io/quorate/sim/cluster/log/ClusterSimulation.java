@@ -9,18 +9,14 @@ import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.transactions.AppendWorkload;
 import io.quorate.sim.run.Chance;
+import io.quorate.sim.run.Plan;
 import io.quorate.sim.run.SeedResult;
-import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /// Runs seeds of a cluster that replicates logs.
 public final class ClusterSimulation {
-    /// Rare events that must each happen somewhere in a thousand seeds. If one does not, the simulation no longer tests
-    /// what it was built to test.
-    public static final List<String> RARE_EVENTS = List.of(
+    private static final List<String> RARE_EVENTS = List.of(
             "a bit rots that nobody needs",
             "a clock runs at another speed",
             "a confirmation is asked for after a newer promise",
@@ -119,7 +115,7 @@ public final class ClusterSimulation {
 
     /// The rules that this simulation tests: the rules of log replication, and those about damaged, dropped and
     /// outdated copies.
-    public static final List<Rule> RULES = Stream.concat(
+    private static final List<Rule> RULES = Stream.concat(
                     Rule.of(Rule.Part.LOG).stream(),
                     Stream.of(
                             Rule.SYNCED_DAMAGE_IS_REFUSED,
@@ -128,14 +124,40 @@ public final class ClusterSimulation {
                             Rule.REBUILD_DROPS_OLD_COPY))
             .toList();
 
-    /// Rules that storms do not show to be needed, or not soon enough, each with the test that fails without the rule.
-    ///
-    /// Committed entries are cut only where another rule is broken, too. The commit log writes and syncs at once
-    /// if a client waits, so a strong write is hardly ever written and not synced. A leader that has given up its
-    /// leases is nearly always replaced at once. A leader asks a follower about all entries that it has sent, so
-    /// the matched entries are nearly always all of the follower's log. The other rules matter only after many
-    /// steps in one order, as in Figure 8 of the Raft paper.
-    public static final Map<Rule, String> UNIT_TESTED = unitTested();
+    /// Storms do not show that some rules are needed, or not soon enough. Committed entries are cut only where
+    /// another rule is broken, too. The commit log writes and syncs at once if a client waits, so a strong
+    /// write is hardly ever written and not synced. A leader that has given up its leases is nearly always
+    /// replaced at once. A leader asks a follower about all entries that it has sent, so the matched entries
+    /// are nearly always all of the follower's log. The other rules matter only after many steps in one order,
+    /// as in Figure 8 of the Raft paper.
+    public static final Plan PLAN = new Plan(RULES, RARE_EVENTS, ClusterSimulation::run)
+            .tested(
+                    Rule.COMMIT_ENDS_IN_OWN_EPOCH,
+                    "ReplicaTest.anEntryOfAnOlderEpochIsCommittedOnlyWithOneOfTheLeadersOwn")
+            .tested(Rule.PROMISE_IS_SYNCED, "ReplicaTest.aPromiseIsAnsweredOnceItIsSynced")
+            .tested(Rule.PROMISE_OUTLIVES_SEGMENT, "SnapshotStoryTest.aCheckpointAndWhatFollowsGiveTheSameReplicaBack")
+            .tested(Rule.CUT_LOWERS_SYNCED, "ReplicaTest.aCutLowersWhatIsSynced")
+            .tested(Rule.STRONG_REPLY_IS_SYNCED, "HeldRepliesTest.withoutTheRuleAStrongWriteIsAcknowledgedAtWritten")
+            .tested(Rule.ACCEPTED_IS_MATCHED, "AppendStoryTest.anAnswerCoversOnlyWhatWasMatched")
+            .tested(Rule.APPLY_ONLY_WHAT_IS_MATCHED, "AppendStoryTest.aFollowerAppliesOnlyWhatItHasMatched")
+            .tested(Rule.COMMITTED_IS_NOT_CUT, "ReplicaTest.whatIsCommittedIsNeverCut")
+            .tested(Rule.NEWEST_IS_ON_TOP, "ReplicatedShardTest.withoutTheRuleThatTheNewestIsOnTopAnIncrementIsLost")
+            .tested(
+                    Rule.LOST_FOLDER_IS_NEW_NODE,
+                    "TakeoverStoryTest.aNodeThatForgotItsLogHelpsToElectALeaderWithoutCommittedEntries")
+            .tested(Rule.EPOCH_IS_TAKEN_ONCE, "ReplicaTest.anEpochIsTakenOnce")
+            .tested(Rule.REMOVED_KEEPS_PROMISE, "SnapshotStoryTest.removedReplicasDoNotHelpADeposedLeaderToCommit")
+            .tested(Rule.COUNT_BELONGS_TO_PROCESS, "ConfirmationStoryTest.theCountOfAFormerProcessConfirmsNothing")
+            .tested(Rule.ROUND_BELONGS_TO_PROCESS, "ConfirmationStoryTest.anAnswerToAFormerProcessConfirmsNothing")
+            .tested(Rule.GIVEN_UP_LEASE_IS_OVER, "LeaseStoryTest.aLeaseThatWasGivenUpProvesNothing")
+            .tested(Rule.VOTE_NAMES_PROCESS, "VoteStoryTest.aVoteForAProcessIsNoneForTheNextOneOnItsNode")
+            .tested(Rule.PRE_VOTE_BEFORE_EPOCH, "VoteStoryTest.aNodeThatReturnsDoesNotUnseatAHealthyLeader")
+            .tested(Rule.HIGHER_VOTER_GIVES_WAY, "VoteStoryTest.twoVotersThatAskEachOtherAtOnceDoNotSplitTheVote")
+            .tested(Rule.LEADER_HEARS_MAJORITY, "VoteStoryTest.aDeafLeaderStepsDownAndAnotherOneIsFound")
+            .tested(Rule.SNAPSHOT_CARRIES_SETS, "VoteStoryTest.aSnapshotCarriesTheReplicaSet")
+            .tested(
+                    Rule.SET_CHANGES_IN_OWN_EPOCH,
+                    "VoteStoryTest.aLeaderChangesTheSetOnlyAfterItHasCommittedSomethingOfItsOwn");
 
     /// An arbitrary number, which makes this draw independent of the draws inside a run.
     private static final long CONTROLLED = 0x5bd1e995_9e3779b9L;
@@ -145,26 +167,13 @@ public final class ClusterSimulation {
 
     private ClusterSimulation() {}
 
-    /// Runs one seed with every rule in force. The same seed gives the same result.
-    public static SeedResult run(long seed) {
-        return run(seed, Rules.ALL);
-    }
-
-    /// Runs one seed with one rule switched off.
-    public static SeedResult runWithout(Rule rule, long seed) {
-        return run(seed, Rules.without(rule));
-    }
-
     /// In a quarter of the seeds the real control plane of whole nodes names the leaders. In the others a
     /// [SimAuthority] does, as badly as the rules allow: a missing rule of the log shows soonest under most faults.
     private static SeedResult run(long seed, Rules rules) {
         return new Chance(seed ^ CONTROLLED).oneIn(4)
-                ? new ClusterRun<NodeProcess>(
-                                seed, run -> controlled(run, run.faults().in(rules)))
+                ? new ClusterRun<NodeProcess>(seed, rules, ClusterSimulation::controlled)
                         .run(CONTROLLED_STORM_NANOS_MIN, 0)
-                : new ClusterRun<ReplicaProcess>(
-                                seed, run -> new Cluster(run, run.faults().in(rules)))
-                        .run();
+                : new ClusterRun<ReplicaProcess>(seed, rules, Cluster::new).run();
     }
 
     /// Whole nodes that fail, join and leave, so that their control plane keeps moving replicas.
@@ -177,38 +186,5 @@ public final class ClusterSimulation {
                 .with(new AppendWorkload(run))
                 .with(new InterruptedMoves(run, operator))
                 .with(new Convergence(run));
-    }
-
-    private static Map<Rule, String> unitTested() {
-        Map<Rule, String> tests = new EnumMap<>(Rule.class);
-        tests.put(
-                Rule.COMMIT_ENDS_IN_OWN_EPOCH,
-                "ReplicaTest.anEntryOfAnOlderEpochIsCommittedOnlyWithOneOfTheLeadersOwn");
-        tests.put(Rule.PROMISE_IS_SYNCED, "ReplicaTest.aPromiseIsAnsweredOnceItIsSynced");
-        tests.put(Rule.PROMISE_OUTLIVES_SEGMENT, "SnapshotStoryTest.aCheckpointAndWhatFollowsGiveTheSameReplicaBack");
-        tests.put(Rule.CUT_LOWERS_SYNCED, "ReplicaTest.aCutLowersWhatIsSynced");
-        tests.put(Rule.STRONG_REPLY_IS_SYNCED, "HeldRepliesTest.withoutTheRuleAStrongWriteIsAcknowledgedAtWritten");
-        tests.put(Rule.ACCEPTED_IS_MATCHED, "AppendStoryTest.anAnswerCoversOnlyWhatWasMatched");
-        tests.put(Rule.APPLY_ONLY_WHAT_IS_MATCHED, "AppendStoryTest.aFollowerAppliesOnlyWhatItHasMatched");
-        tests.put(Rule.COMMITTED_IS_NOT_CUT, "ReplicaTest.whatIsCommittedIsNeverCut");
-        tests.put(Rule.NEWEST_IS_ON_TOP, "ReplicatedShardTest.withoutTheRuleThatTheNewestIsOnTopAnIncrementIsLost");
-        tests.put(
-                Rule.LOST_FOLDER_IS_NEW_NODE,
-                "TakeoverStoryTest.aNodeThatForgotItsLogHelpsToElectALeaderWithoutCommittedEntries");
-
-        tests.put(Rule.EPOCH_IS_TAKEN_ONCE, "ReplicaTest.anEpochIsTakenOnce");
-        tests.put(Rule.REMOVED_KEEPS_PROMISE, "SnapshotStoryTest.removedReplicasDoNotHelpADeposedLeaderToCommit");
-        tests.put(Rule.COUNT_BELONGS_TO_PROCESS, "ConfirmationStoryTest.theCountOfAFormerProcessConfirmsNothing");
-        tests.put(Rule.ROUND_BELONGS_TO_PROCESS, "ConfirmationStoryTest.anAnswerToAFormerProcessConfirmsNothing");
-        tests.put(Rule.GIVEN_UP_LEASE_IS_OVER, "LeaseStoryTest.aLeaseThatWasGivenUpProvesNothing");
-        tests.put(Rule.VOTE_NAMES_PROCESS, "VoteStoryTest.aVoteForAProcessIsNoneForTheNextOneOnItsNode");
-        tests.put(Rule.PRE_VOTE_BEFORE_EPOCH, "VoteStoryTest.aNodeThatReturnsDoesNotUnseatAHealthyLeader");
-        tests.put(Rule.HIGHER_VOTER_GIVES_WAY, "VoteStoryTest.twoVotersThatAskEachOtherAtOnceDoNotSplitTheVote");
-        tests.put(Rule.LEADER_HEARS_MAJORITY, "VoteStoryTest.aDeafLeaderStepsDownAndAnotherOneIsFound");
-        tests.put(Rule.SNAPSHOT_CARRIES_SETS, "VoteStoryTest.aSnapshotCarriesTheReplicaSet");
-        tests.put(
-                Rule.SET_CHANGES_IN_OWN_EPOCH,
-                "VoteStoryTest.aLeaderChangesTheSetOnlyAfterItHasCommittedSomethingOfItsOwn");
-        return Collections.unmodifiableMap(tests);
     }
 }

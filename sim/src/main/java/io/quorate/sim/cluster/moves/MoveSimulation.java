@@ -16,16 +16,13 @@ import io.quorate.sim.cluster.transactions.AppendWorkload;
 import io.quorate.sim.cluster.transactions.BankWorkload;
 import io.quorate.sim.cluster.transactions.MoveWorkload;
 import io.quorate.sim.run.Chance;
+import io.quorate.sim.run.Plan;
 import io.quorate.sim.run.SeedResult;
-import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 
 /// Runs seeds of a cluster whose keys keep moving between partitions, with faults at each step of a move.
 public final class MoveSimulation {
-    /// Rare events that must each happen somewhere in a thousand seeds.
-    public static final List<String> RARE_EVENTS = List.of(
+    private static final List<String> RARE_EVENTS = List.of(
             Reshaping.SPLIT,
             Reshaping.MERGED,
             Reshaping.RELOCATED,
@@ -38,11 +35,14 @@ public final class MoveSimulation {
             "a snapshot is switched in",
             "the power of all nodes goes");
 
-    /// The rules that this simulation tests.
-    public static final List<Rule> RULES = Rule.of(Rule.Part.MOVE);
-
-    /// The rules that are about time, or need a rare replica set, each with the test that fails without it.
-    public static final Map<Rule, String> UNIT_TESTED = Collections.unmodifiableMap(unitTested());
+    /// Stories test the rules that are about time, or need a rare replica set.
+    public static final Plan PLAN = new Plan(Rule.of(Rule.Part.MOVE), RARE_EVENTS, MoveSimulation::run)
+            .tested(
+                    List.of(Rule.NEW_TABLE_HAS_ALL_COPIES, Rule.SHORT_SET_GROWS_AT_ONCE, Rule.REMOVAL_KEEPS_COPIES),
+                    "CopyStoryTest.aStoryFailsWithoutItsRule")
+            .tested(Rule.WATCH_LEAVES_WITH_KEY, "WatchStoryTest.aKeyThatComesBackHasNotEscapedItsWatch")
+            .tested(Rule.WATCH_AWAITS_MOVE, "SplitStoryTest.theWatchesOfAMoveThatWasGivenUpDoNotCount")
+            .tested(Rule.WATCH_NEEDS_SAME_LOG, "SplitStoryTest.theWatchesOfAHandOverThatWasGivenUpDoNotCount");
 
     private static final long STORM_NANOS_MIN = 30_000_000_000L;
 
@@ -51,36 +51,13 @@ public final class MoveSimulation {
 
     private MoveSimulation() {}
 
-    private static Map<Rule, String> unitTested() {
-        Map<Rule, String> tests = new EnumMap<>(Rule.class);
-        for (Rule rule :
-                List.of(Rule.NEW_TABLE_HAS_ALL_COPIES, Rule.SHORT_SET_GROWS_AT_ONCE, Rule.REMOVAL_KEEPS_COPIES))
-            tests.put(rule, "CopyStoryTest.aStoryFailsWithoutItsRule");
-        tests.put(Rule.WATCH_LEAVES_WITH_KEY, "WatchStoryTest.aKeyThatComesBackHasNotEscapedItsWatch");
-        tests.put(Rule.WATCH_AWAITS_MOVE, "SplitStoryTest.theWatchesOfAMoveThatWasGivenUpDoNotCount");
-        tests.put(Rule.WATCH_NEEDS_SAME_LOG, "SplitStoryTest.theWatchesOfAHandOverThatWasGivenUpDoNotCount");
-        return tests;
-    }
-
-    /// Runs one seed with every rule in force. The same seed gives the same result.
-    public static SeedResult run(long seed) {
-        return run(seed, Rules.ALL);
-    }
-
-    /// Runs one seed with one rule switched off.
-    public static SeedResult runWithout(Rule rule, long seed) {
-        return run(seed, Rules.without(rule));
-    }
-
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<NodeProcess>(
-                        seed, run -> cluster(run, run.faults().in(rules), seed))
-                .run(STORM_NANOS_MIN, 0);
+        return new ClusterRun<NodeProcess>(seed, rules, MoveSimulation::cluster).run(STORM_NANOS_MIN, 0);
     }
 
-    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules, long seed) {
+    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
         Chance chance = run.chance().split();
-        var cluster = (Math.floorMod(seed, 4) == 0 ? underSteadyWrites(run, rules) : new NodeCluster(run, rules))
+        var cluster = (Math.floorMod(run.seed(), 4) == 0 ? underSteadyWrites(run, rules) : new NodeCluster(run, rules))
                 .with(new Reshaping(run))
                 .with(new Waiters(run, RangeWorkload.TABLE))
                 .with(new Convergence(run))

@@ -1,10 +1,8 @@
 package io.quorate.sim.cluster.node;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.identity.User;
 import io.quorate.core.shard.request.Connection;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.run.Chance;
@@ -39,15 +37,8 @@ public final class Callers {
     /// Adds a client that acts again and again while the storm lasts, but never while it waits for a reply.
     public void repeat(long thinkNanosMax, Consumer<NodeClient> act) {
         var client = newClient();
-
-        repeat(client, thinkNanosMax, act);
-    }
-
-    private void repeat(NodeClient client, long thinkNanosMax, Consumer<NodeClient> act) {
-        run.after(chance.between(1, thinkNanosMax), () -> {
-            if (!run.isOpen()) return;
+        run.repeat(() -> chance.between(1, thinkNanosMax), () -> {
             if (!client.isWaiting()) act.accept(client);
-            repeat(client, thinkNanosMax, act);
         });
     }
 
@@ -82,13 +73,7 @@ public final class Callers {
 
     private void create(NodeClient client, String[] words, Runnable then) {
         run.after(RETRY_NANOS, () -> {
-            boolean isOpen = new ControlPlaneView<>(run.fleet())
-                    .newest()
-                    .tables()
-                    .find(words[2])
-                    .filter(entry -> entry.phase() == TableEntry.Phase.OPEN)
-                    .isPresent();
-            if (isOpen) {
+            if (NodeCluster.isOpen(run.fleet(), words[2])) {
                 missingCount--;
                 then.run();
             } else {

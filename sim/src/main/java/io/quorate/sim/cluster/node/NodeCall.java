@@ -1,20 +1,18 @@
 package io.quorate.sim.cluster.node;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.User;
 import io.quorate.core.shard.blocking.BlockingRequests;
-import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.cluster.harness.ClusterRun;
+import io.quorate.sim.workload.DefaultClient;
+import io.quorate.sim.workload.Exchange;
 import io.quorate.sim.workload.Replies;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Requests on a connection of their own, of which the last reply counts.
-public final class NodeCall implements Client {
+public final class NodeCall implements DefaultClient {
     /// Longer than any wait for a lock.
     private static final long TIMEOUT_NANOS = 4_000_000_000L;
 
@@ -46,15 +44,9 @@ public final class NodeCall implements Client {
         process.life().after(0, () -> {
             Connection made = process.connect(this, kind);
             connection = made;
-            for (String line : lines) process.shard(made).receive(made, words(line));
+            for (String line : lines) process.shard(made).receive(made, Exchange.request(line.split(" ", -1)));
         });
         run.after(TIMEOUT_NANOS, () -> end(Optional.empty()));
-    }
-
-    private static byte[][] words(String line) {
-        return Stream.of(line.split(" ", -1))
-                .map(word -> word.getBytes(StandardCharsets.UTF_8))
-                .toArray(byte[][]::new);
     }
 
     @Override
@@ -63,11 +55,6 @@ public final class NodeCall implements Client {
         String text = Replies.toString(reply);
         run.trace().add(text);
         if (--missingCount == 0) end(Optional.of(reply).filter(_ -> !text.startsWith("-UNCERTAIN")));
-    }
-
-    @Override
-    public User user() {
-        return User.DEFAULT;
     }
 
     public boolean isOver() {

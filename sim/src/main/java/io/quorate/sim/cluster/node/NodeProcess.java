@@ -309,6 +309,11 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
                 || node().metadata().index() > 0;
     }
 
+    /// Asks for a rearrangement at this node, and ignores the answer.
+    public void wish(Rearrangement wish) {
+        life().after(0, () -> node().members().ask(wish, _ -> {}));
+    }
+
     /// Does what `NODE REWIND` does at this node.
     ///
     /// @param then runs after any answer

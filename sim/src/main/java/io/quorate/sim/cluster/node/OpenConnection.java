@@ -1,9 +1,8 @@
 package io.quorate.sim.cluster.node;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.User;
-import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
+import io.quorate.sim.workload.DefaultClient;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -13,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A connection to one shard, which stays open and has no time limit.
-public final class OpenConnection implements Client {
+public final class OpenConnection implements DefaultClient {
     private final NodeProcess process;
     private final SimShard shard;
     private final ArrayDeque<Consumer<Reply>> awaited = new ArrayDeque<>();
@@ -65,10 +64,5 @@ public final class OpenConnection implements Client {
     @Override
     public void reply(Reply reply) {
         awaited.remove().accept(reply);
-    }
-
-    @Override
-    public User user() {
-        return User.DEFAULT;
     }
 }

@@ -2,12 +2,11 @@ package io.quorate.sim.cluster.node;
 
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Reply;
-import io.quorate.core.identity.User;
-import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.run.Chance;
+import io.quorate.sim.workload.DefaultClient;
 import io.quorate.sim.workload.Replies;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -83,7 +82,7 @@ public final class Pipelines {
     /// As [#send], on a connection that has selected a database.
     public void sendIn(int database, List<String> lines, Consumer<List<Reply>> then) {
         NodeProcess process = run.fleet()
-                .process(run.fleet().any(chance))
+                .anyProcess(chance)
                 .filter(NodeProcess::admitsClients)
                 .orElse(null);
         int replyCount =
@@ -135,7 +134,7 @@ public final class Pipelines {
         if (!run.await(open::isEmpty, ClusterWorkload.PATIENCE_NANOS)) run.violate("a client waits in the calm");
     }
 
-    private final class Pipeline implements Client {
+    private final class Pipeline implements DefaultClient {
         private final NodeProcess process;
         private final List<String> lines;
         private final int replyCount;
@@ -193,11 +192,6 @@ public final class Pipelines {
                     || error.equals(Errors.NO_SUCH_KEY)
                     || error.contains("plan again")
                     || error.startsWith("ERR there is no table");
-        }
-
-        @Override
-        public User user() {
-            return User.DEFAULT;
         }
 
         void end() {

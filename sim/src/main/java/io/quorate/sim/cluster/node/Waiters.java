@@ -82,7 +82,7 @@ public final class Waiters implements ClusterWorkload {
 
     private void beginRound(boolean maySplit) {
         run.fleet()
-                .process(run.fleet().any(chance))
+                .anyProcess(chance)
                 .filter(NodeProcess::admitsClients)
                 .ifPresentOrElse(process -> new Round(process, maySplit).begin(), this::beginRoundSoon);
     }

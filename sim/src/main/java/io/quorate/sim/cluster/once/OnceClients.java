@@ -67,10 +67,8 @@ public final class OnceClients implements ClusterWorkload {
     }
 
     private void think(OnceSender sender) {
-        run.after(chance.between(1, THINK_NANOS_MAX), () -> {
-            if (!run.isOpen()) return;
+        run.repeat(() -> chance.between(1, THINK_NANOS_MAX), () -> {
             if (sender.isIdle()) act(sender);
-            think(sender);
         });
     }
 

@@ -2,7 +2,7 @@
 ///
 /// Begin at [OnceSimulation].
 ///
-/// May use `cluster.harness`, `cluster.node`, `core`, `fault`, `run`, `workload`.
+/// May use `cluster.harness`, `cluster.node`, `core`, `run`, `workload`.
 @NullMarked
 package io.quorate.sim.cluster.once;
 

@@ -8,7 +8,6 @@ import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.control.metadata.Placement;
 import io.quorate.core.control.metadata.Ring;
-import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.identity.Lineage;
 import io.quorate.core.identity.NodeId;
@@ -134,12 +133,7 @@ final class OutageWorkload implements ClusterWorkload {
     }
 
     private boolean isOpen(List<String> table) {
-        return view.newest()
-                        .tables()
-                        .find(table.getFirst())
-                        .map(TableEntry::phase)
-                        .orElse(null)
-                == TableEntry.Phase.OPEN;
+        return NodeCluster.isOpen(run.fleet(), table.getFirst());
     }
 
     private boolean hasLeaders(List<String> table) {

@@ -49,11 +49,7 @@ final class Ordering implements ClusterWorkload {
             wanted = wanted == PipelineOrder.KEY ? PipelineOrder.CONNECTION : PipelineOrder.KEY;
         if (wanted == newest) return;
         var wish = new Rearrangement.OrderPipelines(wanted);
-        run.fleet()
-                .process(run.fleet().any(chance))
-                .filter(NodeProcess::admitsClients)
-                .ifPresent(process ->
-                        process.life().after(0, () -> process.node().members().ask(wish, _ -> {})));
+        run.fleet().anyProcess(chance).filter(NodeProcess::admitsClients).ifPresent(process -> process.wish(wish));
     }
 
     /// Index of the metadata that changed the order last; 0 if none has.

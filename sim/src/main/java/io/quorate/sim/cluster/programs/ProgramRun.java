@@ -81,7 +81,7 @@ final class ProgramRun {
 
     private void atAnyNode(Consumer<NodeProcess> action) {
         run.fleet()
-                .process(run.fleet().any(chance))
+                .anyProcess(chance)
                 .filter(NodeProcess::admitsClients)
                 .ifPresentOrElse(action, () -> run.after(LOOK_NANOS / 10, () -> atAnyNode(action)));
     }

@@ -11,17 +11,14 @@ import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.transactions.CommitFaults;
 import io.quorate.sim.run.Chance;
+import io.quorate.sim.run.Plan;
 import io.quorate.sim.run.SeedResult;
-import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 
 /// Runs seeds of a cluster that must answer generated programs as one Redis does. The seed draws the tables, the
 /// shards, `pipeline-order`, the node of each connection, and whether keys move meanwhile.
 public final class ProgramSimulation {
-    /// Rare events that must each happen somewhere in a thousand seeds.
-    public static final List<String> RARE_EVENTS = List.of(
+    private static final List<String> RARE_EVENTS = List.of(
             ProgramWorkload.EXPLAINED,
             ProgramWorkload.UNCERTAIN,
             ProgramWorkload.WHOLE_DATABASE,
@@ -33,12 +30,13 @@ public final class ProgramSimulation {
             Reshaping.RELOCATED,
             Reshaping.SPLIT);
 
-    /// The rules that this simulation tests.
-    public static final List<Rule> RULES = Rule.of(Rule.Part.ORDER);
-
-    /// Rules that only a story tests, each with its name. A transcript does not show since when a client has waited,
-    /// and few seeds have a fault just while a request publishes.
-    public static final Map<Rule, String> UNIT_TESTED = unitTested();
+    /// Stories test some rules: a transcript does not show since when a client has waited, and few seeds have a
+    /// fault just while a request publishes.
+    public static final Plan PLAN = new Plan(Rule.of(Rule.Part.ORDER), RARE_EVENTS, ProgramSimulation::run)
+            .tested(Rule.SHARING_SPARES_WAITERS, "OrderStoryTest.aWaiterGetsTheElementBeforeALaterPopOfThePipeline")
+            .tested(Rule.MESSAGE_AWAITS_COMMIT, "OrderStoryTest.aLostTransactionPublishesNothing")
+            .tested(Rule.MESSAGE_RETURNS_WITH_REPLIES, "OrderStoryTest.theMessageOfAForwardedRequestKeepsItsPlace")
+            .tested(Rule.MESSAGE_IS_NOT_REPEATED, "OrderStoryTest.aReadThatPublishesIsNotRepeatedIfItsReplyIsLost");
 
     private static final long STORM_NANOS_MIN = 20_000_000_000L;
 
@@ -47,25 +45,13 @@ public final class ProgramSimulation {
 
     private ProgramSimulation() {}
 
-    /// Runs one seed with every rule in force. The same seed gives the same result.
-    public static SeedResult run(long seed) {
-        return run(seed, Rules.ALL);
-    }
-
-    /// Runs one seed with one rule switched off.
-    public static SeedResult runWithout(Rule rule, long seed) {
-        return run(seed, Rules.without(rule));
-    }
-
     private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<NodeProcess>(
-                        seed, run -> cluster(run, run.faults().in(rules), seed))
-                .run(STORM_NANOS_MIN, 0);
+        return new ClusterRun<NodeProcess>(seed, rules, ProgramSimulation::cluster).run(STORM_NANOS_MIN, 0);
     }
 
-    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules, long seed) {
+    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
         Chance chance = run.chance().split();
-        boolean gainsShards = MoreShards.isDrawn(run, Rules.ALL, seed);
+        boolean gainsShards = MoreShards.isDrawn(run, Rules.ALL, run.seed());
         var cluster = new NodeCluster(
                 run,
                 rules,
@@ -79,14 +65,5 @@ public final class ProgramSimulation {
                 .with(new ProgramWorkload(run, ordering))
                 .with(() -> run.runUntil(HEAD_START_NANOS));
         return chance.oneIn(3) ? cluster.with(new CommitFaults(run)) : cluster;
-    }
-
-    private static Map<Rule, String> unitTested() {
-        Map<Rule, String> stories = new EnumMap<>(Rule.class);
-        stories.put(Rule.SHARING_SPARES_WAITERS, "OrderStoryTest.aWaiterGetsTheElementBeforeALaterPopOfThePipeline");
-        stories.put(Rule.MESSAGE_AWAITS_COMMIT, "OrderStoryTest.aLostTransactionPublishesNothing");
-        stories.put(Rule.MESSAGE_RETURNS_WITH_REPLIES, "OrderStoryTest.theMessageOfAForwardedRequestKeepsItsPlace");
-        stories.put(Rule.MESSAGE_IS_NOT_REPEATED, "OrderStoryTest.aReadThatPublishesIsNotRepeatedIfItsReplyIsLost");
-        return Collections.unmodifiableMap(stories);
     }
 }

@@ -107,11 +107,6 @@ final class CellDisk {
         return now.marks;
     }
 
-    /// Number of hints.
-    int hintCount() {
-        return now.hints.values().stream().mapToInt(Map::size).sum();
-    }
-
     /// Deletes everything, as for a replica that leaves the set.
     void clear() {
         synced = new State();

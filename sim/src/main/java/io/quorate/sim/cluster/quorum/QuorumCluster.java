@@ -74,6 +74,7 @@ public final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
     private final boolean isHosted;
 
     private final Map<NodeId, CellDisk> disks = new TreeMap<>();
+    private long operationCount;
 
     QuorumCluster(ClusterRun<QuorumProcess> run, Rules rules) {
         this(run, rules, null);
@@ -210,13 +211,14 @@ public final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
             next.run();
             return;
         }
+        operationCount++;
         work.next(client).send(chance.oneOf(ready), next);
         run.after(PATIENCE_NANOS, next);
     }
 
     @Override
     public long operationCount() {
-        return work.operationCount();
+        return operationCount;
     }
 
     // ---- The calm ----

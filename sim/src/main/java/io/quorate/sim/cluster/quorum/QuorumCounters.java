@@ -28,7 +28,6 @@ public final class QuorumCounters implements QuorumWork {
     private final Chance chance;
     private final List<RowKey> rows = new ArrayList<>();
     private final List<Sums> sums = new ArrayList<>();
-    private long operationCount;
 
     public QuorumCounters(QuorumTable table, Chance chance) {
         this.table = table;
@@ -40,14 +39,8 @@ public final class QuorumCounters implements QuorumWork {
     }
 
     @Override
-    public long operationCount() {
-        return operationCount;
-    }
-
-    @Override
     public Act next(int client) {
         int key = chance.below(KEYS);
-        operationCount++;
         if (chance.oneIn(3)) return (at, done) -> read(at, key, done);
         long amount = chance.between(1, 9);
         return chance.oneIn(2)
@@ -57,19 +50,14 @@ public final class QuorumCounters implements QuorumWork {
 
     private void add(At at, int key, long amount, Runnable done) {
         sums.get(key).begun += amount;
-        at.replica()
-                .write(
-                        cells -> {
-                            at.edits().add(cells, rows.get(key), BigDecimal.valueOf(amount));
-                            return true;
-                        },
-                        table.w(),
-                        new QuorumTable.Operation<>(table, at, table.w(), done) {
-                            @Override
-                            void succeeded(Boolean result) {
-                                sums.get(key).acknowledged += amount;
-                            }
-                        });
+        table.write(
+                at,
+                cells -> {
+                    at.edits().add(cells, rows.get(key), BigDecimal.valueOf(amount));
+                    return true;
+                },
+                _ -> sums.get(key).acknowledged += amount,
+                done);
     }
 
     /// An increment whose answer is the sum, unless other replicas had another one.

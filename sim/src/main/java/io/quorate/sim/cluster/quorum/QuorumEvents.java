@@ -51,11 +51,6 @@ public final class QuorumEvents implements QuorumWork {
     }
 
     @Override
-    public long operationCount() {
-        return operationCount;
-    }
-
-    @Override
     public Act next(int client) {
         operationCount++;
         if (client == 0) return (at, done) -> at.replica().close(closed -> take(closed, done));
@@ -66,19 +61,15 @@ public final class QuorumEvents implements QuorumWork {
     private void write(At at, Runnable done) {
         byte[] key = ("e" + operationCount).getBytes(StandardCharsets.UTF_8);
         RowKey row = CellRow.of(key, 0, new byte[0]);
-        at.replica()
-                .write(
-                        cells -> {
-                            at.edits().set(cells, row, key, 0);
-                            return true;
-                        },
-                        table.w(),
-                        new QuorumTable.Operation<>(table, at, table.w(), done) {
-                            @Override
-                            void succeeded(Boolean result) {
-                                // Whether an event was acknowledged says nothing about its time.
-                            }
-                        });
+        // Whether an event was acknowledged says nothing about its time.
+        table.write(
+                at,
+                cells -> {
+                    at.edits().set(cells, row, key, 0);
+                    return true;
+                },
+                _ -> {},
+                done);
     }
 
     private void take(ClosedTime closed, Runnable done) {

@@ -38,7 +38,6 @@ public final class QuorumMembers implements QuorumWork {
     private final List<Member> removable = new ArrayList<>();
 
     private final List<Member> all = new ArrayList<>();
-    private long operationCount;
 
     public QuorumMembers(QuorumTable table, Chance chance) {
         this.table = table;
@@ -46,13 +45,7 @@ public final class QuorumMembers implements QuorumWork {
     }
 
     @Override
-    public long operationCount() {
-        return operationCount;
-    }
-
-    @Override
     public Act next(int client) {
-        operationCount++;
         if (removable.isEmpty() || chance.oneIn(2)) return this::add;
         Member member = removable.remove(chance.below(removable.size()));
         return (at, done) -> remove(at, member, done);
@@ -62,36 +55,28 @@ public final class QuorumMembers implements QuorumWork {
         byte[] name = ("m" + all.size()).getBytes(StandardCharsets.UTF_8);
         var member = new Member(CellRow.of(KEY, 1, name));
         all.add(member);
-        at.replica()
-                .write(
-                        cells -> {
-                            at.edits().put(cells, member.row, new byte[0], 0);
-                            return true;
-                        },
-                        table.w(),
-                        new QuorumTable.Operation<>(table, at, table.w(), done) {
-                            @Override
-                            void succeeded(Boolean result) {
-                                member.fate = Fate.PRESENT;
-                                removable.add(member);
-                            }
-                        });
+        table.write(
+                at,
+                cells -> {
+                    at.edits().put(cells, member.row, new byte[0], 0);
+                    return true;
+                },
+                _ -> {
+                    member.fate = Fate.PRESENT;
+                    removable.add(member);
+                },
+                done);
     }
 
     /// Removes a member, after a read that brings this replica up to date.
     private void remove(At at, Member member, Runnable done) {
         table.read(at, member.row, _ -> {}, () -> {
             member.fate = Fate.UNKNOWN;
-            at.replica()
-                    .write(
-                            cells -> at.edits().remove(cells, member.row),
-                            table.w(),
-                            new QuorumTable.Operation<>(table, at, table.w(), done) {
-                                @Override
-                                void succeeded(Boolean isRemoved) {
-                                    member.fate = isRemoved ? Fate.ABSENT : Fate.PRESENT;
-                                }
-                            });
+            table.write(
+                    at,
+                    cells -> at.edits().remove(cells, member.row),
+                    isRemoved -> member.fate = isRemoved ? Fate.ABSENT : Fate.PRESENT,
+                    done);
         });
     }
 

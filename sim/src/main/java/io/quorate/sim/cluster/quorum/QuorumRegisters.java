@@ -23,7 +23,6 @@ public final class QuorumRegisters implements QuorumWork {
     private final List<RowKey> rows = new ArrayList<>();
     private final List<QuorumHistory> histories = new ArrayList<>();
     private final QuorumDiscards discards;
-    private long operationCount;
     private long lastValue;
 
     public QuorumRegisters(QuorumTable table, Chance chance) {
@@ -37,14 +36,8 @@ public final class QuorumRegisters implements QuorumWork {
     }
 
     @Override
-    public long operationCount() {
-        return operationCount;
-    }
-
-    @Override
     public Act next(int client) {
         int key = chance.below(KEYS);
-        operationCount++;
         if (chance.oneIn(2)) return (at, done) -> read(at, key, done);
         Optional<String> value = chance.oneIn(5) ? Optional.empty() : Optional.of("v" + ++lastValue);
         return (at, done) -> write(at, key, value, done);
@@ -54,27 +47,24 @@ public final class QuorumRegisters implements QuorumWork {
         RowKey row = rows.get(key);
         QuorumHistory.Write write = histories.get(key).write(value, table.run().nowNanos());
         Stamp[] origin = new Stamp[1];
-        at.replica()
-                .write(
-                        cells -> {
-                            discards.replaces(cells, row);
-                            if (value.isPresent()) {
-                                at.edits().set(cells, row, value.get().getBytes(StandardCharsets.UTF_8), 0);
-                            } else {
-                                at.edits().delete(cells, row);
-                            }
-                            if (cells.get(row) instanceof Latest mine) origin[0] = mine.origin();
-                            value.ifPresent(text -> discards.wrote(origin[0], row, text));
-                            return true;
-                        },
-                        table.w(),
-                        new QuorumTable.Operation<>(table, at, table.w(), done) {
-                            @Override
-                            void succeeded(Boolean result) {
-                                QuorumHistory.acknowledged(write, table.run().nowNanos());
-                                discards.acknowledged(origin[0], row, at.replica());
-                            }
-                        });
+        table.write(
+                at,
+                cells -> {
+                    discards.replaces(cells, row);
+                    if (value.isPresent()) {
+                        at.edits().set(cells, row, value.get().getBytes(StandardCharsets.UTF_8), 0);
+                    } else {
+                        at.edits().delete(cells, row);
+                    }
+                    if (cells.get(row) instanceof Latest mine) origin[0] = mine.origin();
+                    value.ifPresent(text -> discards.wrote(origin[0], row, text));
+                    return true;
+                },
+                _ -> {
+                    QuorumHistory.acknowledged(write, table.run().nowNanos());
+                    discards.acknowledged(origin[0], row, at.replica());
+                },
+                done);
     }
 
     private void read(At at, int key, Runnable done) {

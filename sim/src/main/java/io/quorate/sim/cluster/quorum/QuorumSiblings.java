@@ -45,11 +45,6 @@ public final class QuorumSiblings implements QuorumWork {
     }
 
     @Override
-    public long operationCount() {
-        return operationCount;
-    }
-
-    @Override
     public Act next(int client) {
         operationCount++;
         int key = chance.below(KEYS);
@@ -74,20 +69,14 @@ public final class QuorumSiblings implements QuorumWork {
         Context context = shown.context();
         var write = new Written(texts(shown));
         written.get(key).put(value, write);
-        at.replica()
-                .write(
-                        cells -> {
-                            at.edits()
-                                    .replace(cells, rows.get(key), value.getBytes(StandardCharsets.UTF_8), 0, context);
-                            return true;
-                        },
-                        table.w(),
-                        new QuorumTable.Operation<>(table, at, table.w(), done) {
-                            @Override
-                            void succeeded(Boolean result) {
-                                write.isAcknowledged = true;
-                            }
-                        });
+        table.write(
+                at,
+                cells -> {
+                    at.edits().replace(cells, rows.get(key), value.getBytes(StandardCharsets.UTF_8), 0, context);
+                    return true;
+                },
+                _ -> write.isAcknowledged = true,
+                done);
     }
 
     private static SortedSet<String> texts(Dotted cell) {

@@ -3,6 +3,7 @@ package io.quorate.sim.cluster.quorum;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.merge.Cell;
 import io.quorate.core.quorum.Answer;
+import io.quorate.core.quorum.Copy;
 import io.quorate.core.quorum.Found;
 import io.quorate.core.store.RowKey;
 import io.quorate.sim.cluster.harness.ClusterRun;
@@ -59,6 +60,19 @@ public record QuorumTable(
         byte[] end = row.bytes().clone();
         end[end.length - 1]++; // the keys of a run end in a letter or a digit
         at.replica().read(row, new RowKey(end), ROWS_MAX, r, answer);
+    }
+
+    /// Writes through a replica.
+    ///
+    /// @param then takes the result of the step; not called if the write fails
+    /// @param done as for [#read]
+    void write(QuorumWork.At at, Copy.Step<Boolean> step, Consumer<Boolean> then, Runnable done) {
+        at.replica().write(step, w, new Operation<>(this, at, w, done) {
+            @Override
+            void succeeded(Boolean result) {
+                then.accept(result);
+            }
+        });
     }
 
     /// An operation of a client, from now until its answer. Its failure needs no note, because what is not answered

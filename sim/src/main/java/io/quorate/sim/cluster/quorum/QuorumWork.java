@@ -26,14 +26,11 @@ public interface QuorumWork {
     /// The next operation of a client.
     Act next(int client);
 
-    /// Number of operations that were sent.
-    long operationCount();
-
-    /// Checks the rows of a replica, all replicas being equal, after all faults and operations have ended.
     /// Checks what the replicas have noted as thrown away.
     ///
     /// @param isWhole whether no replica has left, and taken its notes along
     default void checkDiscards(SortedMap<RowKey, Cell> rows, List<Discard> noted, boolean isWhole) {}
 
+    /// Checks the rows of a replica, all replicas being equal, after all faults and operations have ended.
     void check(SortedMap<RowKey, Cell> rows);
 }

@@ -2,14 +2,13 @@ package io.quorate.sim.cluster.session;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
-import io.quorate.core.identity.User;
-import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Chance;
+import io.quorate.sim.workload.DefaultClient;
+import io.quorate.sim.workload.Exchange;
 import io.quorate.sim.workload.Replies;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -60,11 +59,7 @@ final class SessionClient {
     }
 
     void begin() {
-        run.after(chance.between(1, THINK_NANOS_MAX), () -> {
-            if (!run.isOpen()) return;
-            act();
-            begin();
-        });
+        run.repeat(() -> chance.between(1, THINK_NANOS_MAX), this::act);
     }
 
     /// Sends a pipeline, unless one is under way.
@@ -133,7 +128,7 @@ final class SessionClient {
     }
 
     /// A connection, and the past of its session.
-    private final class Line implements Client {
+    private final class Line implements DefaultClient {
         final NodeProcess process;
         final BitSet past = new BitSet();
 
@@ -186,9 +181,7 @@ final class SessionClient {
         /// @param merged a token that the request adds to the session
         private void add(List<String> words, @Nullable Token merged, Consumer<Reply> then) {
             history.count();
-            unsent.add(words.stream()
-                    .map(word -> word.getBytes(StandardCharsets.UTF_8))
-                    .toArray(byte[][]::new));
+            unsent.add(Exchange.request(words.toArray(String[]::new)));
             awaited.add(reply -> {
                 String error = reply instanceof Reply.Error(String text) ? text : "";
                 if (error.startsWith("ERR") && !error.contains("cannot read the data"))
@@ -233,11 +226,6 @@ final class SessionClient {
             if (line != this) return;
             run.trace().add(Replies.toString(reply));
             awaited.remove().accept(reply);
-        }
-
-        @Override
-        public User user() {
-            return User.DEFAULT;
         }
 
         void close() {

@@ -2,7 +2,7 @@
 ///
 /// Begin at [SessionSimulation].
 ///
-/// May use `cluster.harness`, `cluster.node`, `core`, `fault`, `machine`, `run`, `workload`.
+/// May use `cluster.harness`, `cluster.node`, `core`, `machine`, `run`, `workload`.
 @NullMarked
 package io.quorate.sim.cluster.session;
 

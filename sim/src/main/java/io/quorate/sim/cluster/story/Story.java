@@ -209,7 +209,7 @@ public final class Story {
         await(
                 () -> {
                     if (isMade.getAsBoolean()) return true;
-                    run.fleet().process(run.fleet().any(run.chance())).ifPresent(process -> process.propose(change));
+                    run.fleet().anyProcess(run.chance()).ifPresent(process -> process.propose(change));
                     return false;
                 },
                 SECOND / 10);

@@ -5,14 +5,13 @@ import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.run.Plan;
 import io.quorate.sim.run.SeedResult;
 import java.util.List;
 
 /// Runs seeds of a cluster whose tables are created, altered and dropped while clients use their keys.
 public final class TableSimulation {
-    /// Rare events that must each happen somewhere in a thousand seeds. If one does not, the simulation no longer tests
-    /// what it was built to test.
-    public static final List<String> RARE_EVENTS = List.of(
+    private static final List<String> RARE_EVENTS = List.of(
             "a clock runs at another speed",
             "a confirmation is asked for after a newer promise",
             "a definition of unknown outcome",
@@ -42,24 +41,13 @@ public final class TableSimulation {
             "the power of a node goes",
             "the power of all nodes goes");
 
-    /// The rules that this simulation tests.
-    public static final List<Rule> RULES = List.of(Rule.TABLE_OPENS_AFTER_CLOSE);
+    public static final Plan PLAN = new Plan(List.of(Rule.TABLE_OPENS_AFTER_CLOSE), RARE_EVENTS, TableSimulation::run);
 
     private TableSimulation() {}
 
-    /// Runs one seed with every rule in force. The same seed gives the same result.
-    public static SeedResult run(long seed) {
-        return run(seed, Rules.ALL);
-    }
-
-    /// Runs one seed with one rule switched off.
-    public static SeedResult runWithout(Rule rule, long seed) {
-        return run(seed, Rules.without(rule));
-    }
-
     private static SeedResult run(long seed, Rules rules) {
         return new ClusterRun<NodeProcess>(
-                        seed, run -> new NodeCluster(run, run.faults().in(rules)).with(new TableWorkload(run)))
+                        seed, rules, (run, its) -> new NodeCluster(run, its).with(new TableWorkload(run)))
                 .run();
     }
 }

@@ -2,7 +2,7 @@
 ///
 /// Begin at [TableSimulation].
 ///
-/// May use `cluster.control`, `cluster.harness`, `cluster.node`, `core`, `fault`, `machine`, `run`, `verify`,
+/// May use `cluster.control`, `cluster.harness`, `cluster.node`, `core`, `machine`, `run`, `verify`,
 /// `workload`.
 @NullMarked
 package io.quorate.sim.cluster.tables;

@@ -164,7 +164,7 @@ public final class BankWorkload implements ClusterWorkload {
     }
 
     private void backUp(Runnable done) {
-        NodeProcess process = run.fleet().process(run.fleet().any(chance)).orElse(null);
+        NodeProcess process = run.fleet().anyProcess(chance).orElse(null);
         done.run();
         if (backingUp != null || process == null) return;
         backingUp = process;

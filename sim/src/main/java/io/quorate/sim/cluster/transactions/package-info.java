@@ -1,6 +1,6 @@
 /// The profile `transactions`: requests over several partitions, and cuts. Begin at [TransactionSimulation].
 ///
-/// May use `cluster.control`, `cluster.harness`, `cluster.node`, `core`, `fault`, `machine`, `run`, `verify`,
+/// May use `cluster.control`, `cluster.harness`, `cluster.node`, `core`, `machine`, `run`, `verify`,
 /// `workload`.
 @NullMarked
 package io.quorate.sim.cluster.transactions;

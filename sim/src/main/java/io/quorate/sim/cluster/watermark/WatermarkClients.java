@@ -2,17 +2,17 @@ package io.quorate.sim.cluster.watermark;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.metadata.PartitionId;
-import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.log.Entry;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.time.HybridTime;
 import io.quorate.core.wire.ByteSource;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.NodeClient;
+import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.node.OwnRecords;
 import io.quorate.sim.run.Chance;
@@ -75,6 +75,11 @@ public final class WatermarkClients implements ClusterWorkload {
         run.onCommit(this::committed);
     }
 
+    /// A cluster with only these clients.
+    public static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
+        return new NodeCluster(run, rules).with(new WatermarkClients(run));
+    }
+
     @Override
     public void begin() {
         repeat(THINK_NANOS_MAX, this::write);
@@ -91,14 +96,8 @@ public final class WatermarkClients implements ClusterWorkload {
     private void repeat(long thinkNanosMax, Consumer<NodeClient> act) {
         var client = new NodeClient(run);
         clients.add(client);
-        repeat(client, thinkNanosMax, act);
-    }
-
-    private void repeat(NodeClient client, long thinkNanosMax, Consumer<NodeClient> act) {
-        run.after(chance.between(1, thinkNanosMax), () -> {
-            if (!run.isOpen()) return;
+        run.repeat(() -> chance.between(1, thinkNanosMax), () -> {
             if (!client.isWaiting()) act.accept(client);
-            repeat(client, thinkNanosMax, act);
         });
     }
 
@@ -117,10 +116,12 @@ public final class WatermarkClients implements ClusterWorkload {
 
     private void define(NodeClient client) {
         if (!isCreated) {
+            // A table that is still being created is refused after all if a client writes one of its keys meanwhile.
             ask(
                     client,
                     TABLE,
-                    reply -> isCreated = reply.equals(Reply.OK) || says(reply, "already") && isOpen(),
+                    reply -> isCreated =
+                            reply.equals(Reply.OK) || says(reply, "already") && NodeCluster.isOpen(run.fleet(), TABLE),
                     "TABLE",
                     "CREATE",
                     TABLE);
@@ -132,16 +133,6 @@ public final class WatermarkClients implements ClusterWorkload {
                 TABLE,
                 _ -> {},
                 Stream.concat(Stream.of("TABLE", "ALTER", TABLE), options).toArray(String[]::new));
-    }
-
-    /// A table that is still being created is refused after all if a client writes one of its keys meanwhile.
-    private boolean isOpen() {
-        return new ControlPlaneView<>(run.fleet())
-                .newest()
-                .tables()
-                .find(TABLE)
-                .filter(entry -> entry.phase() == TableEntry.Phase.OPEN)
-                .isPresent();
     }
 
     private static boolean says(Reply reply, String words) {

@@ -2,7 +2,7 @@
 ///
 /// Begin at [WatermarkSimulation].
 ///
-/// May use `cluster.control`, `cluster.harness`, `cluster.node`, `cluster.quorum`, `core`, `fault`, `run`, `workload`.
+/// May use `cluster.harness`, `cluster.node`, `cluster.quorum`, `core`, `run`, `workload`.
 @NullMarked
 package io.quorate.sim.cluster.watermark;
 

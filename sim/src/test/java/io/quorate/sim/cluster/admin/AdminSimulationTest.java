@@ -8,11 +8,11 @@ import org.junit.jupiter.api.Test;
 class AdminSimulationTest {
     @Test
     void aSeedIsCleanAndGivesTheSameTraceTwice() {
-        SeedResult result = AdminSimulation.run(1);
+        SeedResult result = AdminSimulation.PLAN.run(1);
         assertThat(result.violation())
                 .as("./quorate sim --profile admin --seed 1")
                 .isEmpty();
         assertThat(result.counts()).containsKeys(Arrivals.REFUSED, Readiness.BEHIND);
-        assertThat(AdminSimulation.run(1).traceHash()).isEqualTo(result.traceHash());
+        assertThat(AdminSimulation.PLAN.run(1).traceHash()).isEqualTo(result.traceHash());
     }
 }

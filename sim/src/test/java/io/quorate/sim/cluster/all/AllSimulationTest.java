@@ -20,7 +20,7 @@ class AllSimulationTest {
     @Tag("seeds")
     void noSeedFindsAnything() {
         for (long seed = 1; seed <= Soak.count(1, 3); seed++) {
-            assertThat(AllSimulation.run(seed).violation())
+            assertThat(AllSimulation.PLAN.run(seed).violation())
                     .as("./quorate sim --profile all --seed %d", seed)
                     .isEmpty();
         }
@@ -29,7 +29,7 @@ class AllSimulationTest {
     @Test
     @Tag("slow")
     void aSeedWithEveryWorkloadIsCleanAndGivesTheSameTraceTwice() {
-        SeedResult result = AllSimulation.run(8);
+        SeedResult result = AllSimulation.PLAN.run(8);
         assertThat(result.violation()).isEmpty();
         assertThat(result.counts())
                 .containsKeys(
@@ -38,11 +38,12 @@ class AllSimulationTest {
                         ExportWorkload.BACKED_UP,
                         LibraryWorkload.CHANGED,
                         UserWorkload.CHANGED);
-        assertThat(AllSimulation.run(8).traceHash()).isEqualTo(result.traceHash());
+        assertThat(AllSimulation.PLAN.run(8).traceHash()).isEqualTo(result.traceHash());
     }
 
     static Stream<Rule> simulated() {
-        return AllSimulation.RULES.stream().filter(rule -> !AllSimulation.UNIT_TESTED.containsKey(rule));
+        return AllSimulation.PLAN.rules().stream()
+                .filter(rule -> !AllSimulation.PLAN.unitTested().containsKey(rule));
     }
 
     @ParameterizedTest
@@ -50,14 +51,14 @@ class AllSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aMissingRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("all", rule, AllSimulation::run, AllSimulation::runWithout);
+        KnownSeeds.assertCaught("all", rule, AllSimulation.PLAN);
     }
 
     /// The periodic work of a cache falls between two reigns, on a node that is a follower afterwards.
     @Test
     @Tag("slow")
     void aFollowerDoesNotKeepItsOwnSizeOfACache() {
-        assertThat(AllSimulation.run(-7172200359721171340L).violation()).isEmpty();
+        assertThat(AllSimulation.PLAN.run(-7172200359721171340L).violation()).isEmpty();
     }
 
     /// A move copies a lock in the millisecond in which its partition gives it out again.

@@ -80,7 +80,7 @@ class FeedStoryTest {
     }
 
     static Set<Rule> rules() {
-        return FeedSimulation.UNIT_TESTED.keySet();
+        return FeedSimulation.PLAN.unitTested().keySet();
     }
 
     @ParameterizedTest

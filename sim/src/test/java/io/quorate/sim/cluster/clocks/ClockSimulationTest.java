@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClockSimulationTest {
     @Test
     void aSeedIsClean() {
-        assertThat(ClockSimulation.run(2L * ClockSimulation.KINDS).violation()).isEmpty();
+        assertThat(ClockSimulation.PLAN.run(2L * ClockSimulation.KINDS).violation())
+                .isEmpty();
     }
 
     @Test
@@ -25,7 +26,7 @@ class ClockSimulationTest {
         Set<String> happened = new TreeSet<>();
         // Seeds 1 to 8 cover all kinds. The last kind has more, because few seeds start a node with a wrong clock.
         for (long seed : new long[] {1, 2, 3, 4, 5, 6, 7, 8, 16, 24, 32}) {
-            SeedResult result = ClockSimulation.run(seed);
+            SeedResult result = ClockSimulation.PLAN.run(seed);
             assertThat(result.violation())
                     .as("./quorate sim --profile clocks --seed %d", seed)
                     .isEmpty();
@@ -35,14 +36,14 @@ class ClockSimulationTest {
             }
             happened.addAll(result.counts().keySet());
         }
-        assertThat(happened).containsAll(ClockSimulation.RARE_EVENTS);
+        assertThat(happened).containsAll(ClockSimulation.PLAN.rareEvents());
     }
 
     @Test
     @Tag("slow")
     void aLeaseThatIsMeasuredByTheWallClockIsCaught() {
         var violations = LongStream.of(4, 12, 20)
-                .mapToObj(seed -> ClockSimulation.runWithout(Rule.LOCK_IGNORES_WALL_CLOCK, seed))
+                .mapToObj(seed -> ClockSimulation.PLAN.runWithout(Rule.LOCK_IGNORES_WALL_CLOCK, seed))
                 .flatMap(result -> result.violation().stream());
 
         assertThat(violations.findFirst().orElse("none")).contains("a lease of 800 ms");
@@ -58,7 +59,7 @@ class ClockSimulationTest {
     @Tag("slow")
     void eachRuleOfTheTimeIsNeeded(Rule rule, String harm) {
         var violations = LongStream.rangeClosed(1, 5)
-                .mapToObj(round -> ClockSimulation.runWithout(rule, round * ClockSimulation.KINDS))
+                .mapToObj(round -> ClockSimulation.PLAN.runWithout(rule, round * ClockSimulation.KINDS))
                 .flatMap(result -> result.violation().stream());
 
         assertThat(violations.findFirst().orElse("none")).contains(harm);

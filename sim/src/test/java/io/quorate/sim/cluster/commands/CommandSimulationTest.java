@@ -19,7 +19,7 @@ class CommandSimulationTest {
     @Tag("seeds")
     void noSeedFindsAnythingWrong() {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            SeedResult result = CommandSimulation.run(seed);
+            SeedResult result = CommandSimulation.PLAN.run(seed);
             assertThat(result.violation()).as("seed %d", seed).isEmpty();
         }
     }
@@ -28,8 +28,8 @@ class CommandSimulationTest {
     @Tag("slow")
     void theSameSeedGivesTheSameTrace() {
         for (long seed = 5; seed <= 7; seed++) {
-            assertThat(CommandSimulation.run(seed).traceHash())
-                    .isEqualTo(CommandSimulation.run(seed).traceHash());
+            assertThat(CommandSimulation.PLAN.run(seed).traceHash())
+                    .isEqualTo(CommandSimulation.PLAN.run(seed).traceHash());
         }
     }
 
@@ -51,6 +51,6 @@ class CommandSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aPlantedBugIsFound(Rule rule) {
-        KnownSeeds.assertCaught("commands", rule, CommandSimulation::run, CommandSimulation::runWithout);
+        KnownSeeds.assertCaught("commands", rule, CommandSimulation.PLAN);
     }
 }

@@ -19,7 +19,7 @@ class FeedSimulationTest {
     @Tag("seeds")
     void noSeedFindsAnything() {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            assertThat(FeedSimulation.run(seed).violation())
+            assertThat(FeedSimulation.PLAN.run(seed).violation())
                     .as("./quorate sim --profile feed --seed %d", seed)
                     .isEmpty();
         }
@@ -28,13 +28,13 @@ class FeedSimulationTest {
     @Test
     @Tag("slow")
     void theSameSeedGivesTheSameTrace() {
-        assertThat(FeedSimulation.run(1).traceHash())
-                .isEqualTo(FeedSimulation.run(1).traceHash());
+        assertThat(FeedSimulation.PLAN.run(1).traceHash())
+                .isEqualTo(FeedSimulation.PLAN.run(1).traceHash());
     }
 
     static Stream<Rule> simulated() {
-        return FeedSimulation.RULES.stream()
-                .filter(rule -> !FeedSimulation.UNIT_TESTED.containsKey(rule))
+        return FeedSimulation.PLAN.rules().stream()
+                .filter(rule -> !FeedSimulation.PLAN.unitTested().containsKey(rule))
                 .filter(KnownSeeds::isSought);
     }
 
@@ -43,6 +43,6 @@ class FeedSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("feed", rule, FeedSimulation::run, FeedSimulation::runWithout);
+        KnownSeeds.assertCaught("feed", rule, FeedSimulation.PLAN);
     }
 }

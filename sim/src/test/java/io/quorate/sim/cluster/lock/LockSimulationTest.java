@@ -19,7 +19,7 @@ class LockSimulationTest {
     @Tag("seeds")
     void noSeedFindsAnything() {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            assertThat(LockSimulation.run(seed).violation())
+            assertThat(LockSimulation.PLAN.run(seed).violation())
                     .as("./quorate sim --profile lock --seed %d", seed)
                     .isEmpty();
         }
@@ -28,12 +28,12 @@ class LockSimulationTest {
     @Test
     @Tag("slow")
     void theSameSeedGivesTheSameTrace() {
-        assertThat(LockSimulation.run(1).traceHash())
-                .isEqualTo(LockSimulation.run(1).traceHash());
+        assertThat(LockSimulation.PLAN.run(1).traceHash())
+                .isEqualTo(LockSimulation.PLAN.run(1).traceHash());
     }
 
     static List<Rule> simulated() {
-        return LockSimulation.RULES;
+        return LockSimulation.PLAN.rules();
     }
 
     @ParameterizedTest
@@ -41,6 +41,6 @@ class LockSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("lock", rule, LockSimulation::run, LockSimulation::runWithout);
+        KnownSeeds.assertCaught("lock", rule, LockSimulation.PLAN);
     }
 }

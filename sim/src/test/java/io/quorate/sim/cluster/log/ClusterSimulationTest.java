@@ -24,22 +24,22 @@ class ClusterSimulationTest {
     @Tag("slow")
     void theSameSeedTwiceIsTheSameRun() {
         for (long seed = 102; seed < 105; seed++) {
-            assertThat(ClusterSimulation.run(seed)).isEqualTo(ClusterSimulation.run(seed));
+            assertThat(ClusterSimulation.PLAN.run(seed)).isEqualTo(ClusterSimulation.PLAN.run(seed));
         }
     }
 
     @Test
     @Tag("slow")
     void twoSeedsAreTwoRuns() {
-        assertThat(ClusterSimulation.run(1).traceHash())
-                .isNotEqualTo(ClusterSimulation.run(2).traceHash());
+        assertThat(ClusterSimulation.PLAN.run(1).traceHash())
+                .isNotEqualTo(ClusterSimulation.PLAN.run(2).traceHash());
     }
 
     @Test
     @Tag("slow")
     void aRunIsLongAndHard() {
         for (long seed = 200; seed < 203; seed++) {
-            SeedResult result = ClusterSimulation.run(seed);
+            SeedResult result = ClusterSimulation.PLAN.run(seed);
             assertThat(result.simulatedNanos()).isGreaterThanOrEqualTo(60_000_000_000L);
             assertThat(result.operations()).isGreaterThanOrEqualTo(1_000);
             assertThat(result.faults()).isGreaterThanOrEqualTo(5);
@@ -53,7 +53,7 @@ class ClusterSimulationTest {
         var seeds = new SplittableRandom(Soak.seed());
         var missing = new TreeSet<>(List.of("takeover inside a takeover", "acknowledged before commit"));
         for (int i = 0; i < FRESH_SEEDS && !missing.isEmpty(); i++) {
-            SeedResult result = ClusterSimulation.run(seeds.nextLong());
+            SeedResult result = ClusterSimulation.PLAN.run(seeds.nextLong());
             assertThat(result.violation())
                     .as("./quorate sim --profile log --seed %d", result.seed())
                     .isEmpty();
@@ -63,8 +63,8 @@ class ClusterSimulationTest {
     }
 
     static Stream<Rule> simulated() {
-        return ClusterSimulation.RULES.stream()
-                .filter(rule -> !ClusterSimulation.UNIT_TESTED.containsKey(rule))
+        return ClusterSimulation.PLAN.rules().stream()
+                .filter(rule -> !ClusterSimulation.PLAN.unitTested().containsKey(rule))
                 .filter(KnownSeeds::isSought);
     }
 
@@ -74,12 +74,12 @@ class ClusterSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("log", rule, ClusterSimulation::run, ClusterSimulation::runWithout);
+        KnownSeeds.assertCaught("log", rule, ClusterSimulation.PLAN);
     }
 
     @Test
     void theTestOfEveryOtherRuleExists() throws ReflectiveOperationException {
-        for (String test : ClusterSimulation.UNIT_TESTED.values()) {
+        for (String test : ClusterSimulation.PLAN.unitTested().values()) {
             String[] classAndMethod = test.split("\\.", 2);
             boolean isOfShard = classAndMethod[0].startsWith("ReplicatedShard");
             assertThat(Class.forName(

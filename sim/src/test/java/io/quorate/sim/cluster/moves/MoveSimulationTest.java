@@ -19,7 +19,7 @@ class MoveSimulationTest {
     @Tag("seeds")
     void noSeedFindsAnything() {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            assertThat(MoveSimulation.run(seed).violation())
+            assertThat(MoveSimulation.PLAN.run(seed).violation())
                     .as("./quorate sim --profile moves --seed %d", seed)
                     .isEmpty();
         }
@@ -28,13 +28,13 @@ class MoveSimulationTest {
     @Test
     @Tag("slow")
     void theSameSeedGivesTheSameTrace() {
-        assertThat(MoveSimulation.run(1).traceHash())
-                .isEqualTo(MoveSimulation.run(1).traceHash());
+        assertThat(MoveSimulation.PLAN.run(1).traceHash())
+                .isEqualTo(MoveSimulation.PLAN.run(1).traceHash());
     }
 
     static Stream<Rule> simulated() {
-        return MoveSimulation.RULES.stream()
-                .filter(rule -> !MoveSimulation.UNIT_TESTED.containsKey(rule))
+        return MoveSimulation.PLAN.rules().stream()
+                .filter(rule -> !MoveSimulation.PLAN.unitTested().containsKey(rule))
                 .filter(KnownSeeds::isSought);
     }
 
@@ -43,6 +43,6 @@ class MoveSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("moves", rule, MoveSimulation::run, MoveSimulation::runWithout);
+        KnownSeeds.assertCaught("moves", rule, MoveSimulation.PLAN);
     }
 }

@@ -19,7 +19,7 @@ class OnceSimulationTest {
     @Tag("seeds")
     void noSeedFindsAnything() {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            assertThat(OnceSimulation.run(seed).violation())
+            assertThat(OnceSimulation.PLAN.run(seed).violation())
                     .as("./quorate sim --profile once --seed %d", seed)
                     .isEmpty();
         }
@@ -28,12 +28,12 @@ class OnceSimulationTest {
     @Test
     @Tag("slow")
     void theSameSeedGivesTheSameTrace() {
-        assertThat(OnceSimulation.run(1).traceHash())
-                .isEqualTo(OnceSimulation.run(1).traceHash());
+        assertThat(OnceSimulation.PLAN.run(1).traceHash())
+                .isEqualTo(OnceSimulation.PLAN.run(1).traceHash());
     }
 
     static Stream<Rule> simulated() {
-        return OnceSimulation.RULES.stream();
+        return OnceSimulation.PLAN.rules().stream();
     }
 
     @ParameterizedTest
@@ -41,6 +41,6 @@ class OnceSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("once", rule, OnceSimulation::run, OnceSimulation::runWithout);
+        KnownSeeds.assertCaught("once", rule, OnceSimulation.PLAN);
     }
 }

@@ -19,7 +19,7 @@ class OutageSimulationTest {
     @Tag("seeds")
     void noSeedFindsAnything() {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            assertThat(OutageSimulation.run(seed).violation())
+            assertThat(OutageSimulation.PLAN.run(seed).violation())
                     .as("./quorate sim --profile outage --seed %d", seed)
                     .isEmpty();
         }
@@ -29,11 +29,11 @@ class OutageSimulationTest {
     @Test
     @Tag("slow")
     void aPartitionIsRebuiltOnAFormerReplica() {
-        assertThat(OutageSimulation.run(6).violation()).isEmpty();
+        assertThat(OutageSimulation.PLAN.run(6).violation()).isEmpty();
     }
 
     static Stream<Rule> simulated() {
-        return OutageSimulation.RULES.stream();
+        return OutageSimulation.PLAN.rules().stream();
     }
 
     @ParameterizedTest
@@ -41,6 +41,6 @@ class OutageSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("outage", rule, OutageSimulation::run, OutageSimulation::runWithout);
+        KnownSeeds.assertCaught("outage", rule, OutageSimulation.PLAN);
     }
 }

@@ -19,7 +19,7 @@ class ProgramSimulationTest {
     @Tag("seeds")
     void noSeedFindsAnything() {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            assertThat(ProgramSimulation.run(seed).violation())
+            assertThat(ProgramSimulation.PLAN.run(seed).violation())
                     .as("./quorate sim --profile programs --seed %d", seed)
                     .isEmpty();
         }
@@ -28,13 +28,13 @@ class ProgramSimulationTest {
     @Test
     @Tag("slow")
     void theSameSeedGivesTheSameTrace() {
-        assertThat(ProgramSimulation.run(5).traceHash())
-                .isEqualTo(ProgramSimulation.run(5).traceHash());
+        assertThat(ProgramSimulation.PLAN.run(5).traceHash())
+                .isEqualTo(ProgramSimulation.PLAN.run(5).traceHash());
     }
 
     static Stream<Rule> simulated() {
-        return ProgramSimulation.RULES.stream()
-                .filter(rule -> !ProgramSimulation.UNIT_TESTED.containsKey(rule))
+        return ProgramSimulation.PLAN.rules().stream()
+                .filter(rule -> !ProgramSimulation.PLAN.unitTested().containsKey(rule))
                 .filter(KnownSeeds::isSought);
     }
 
@@ -43,6 +43,6 @@ class ProgramSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("programs", rule, ProgramSimulation::run, ProgramSimulation::runWithout);
+        KnownSeeds.assertCaught("programs", rule, ProgramSimulation.PLAN);
     }
 }

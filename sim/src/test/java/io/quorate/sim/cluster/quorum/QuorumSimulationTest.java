@@ -18,7 +18,7 @@ class QuorumSimulationTest {
     @Tag("slow")
     void theSameSeedTwiceIsTheSameRun() {
         for (long seed = 1; seed < 4; seed++) {
-            assertThat(QuorumSimulation.run(seed)).isEqualTo(QuorumSimulation.run(seed));
+            assertThat(QuorumSimulation.PLAN.run(seed)).isEqualTo(QuorumSimulation.PLAN.run(seed));
         }
     }
 
@@ -27,14 +27,15 @@ class QuorumSimulationTest {
     @Tag("seeds")
     void noSeedFindsAnything() {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            assertThat(QuorumSimulation.run(seed).violation())
+            assertThat(QuorumSimulation.PLAN.run(seed).violation())
                     .as("./quorate sim --profile quorum --seed %d", seed)
                     .isEmpty();
         }
     }
 
     static Stream<Rule> simulated() {
-        return QuorumSimulation.RULES.stream().filter(rule -> !QuorumSimulation.UNIT_TESTED.containsKey(rule));
+        return QuorumSimulation.PLAN.rules().stream()
+                .filter(rule -> !QuorumSimulation.PLAN.unitTested().containsKey(rule));
     }
 
     /// A simulator that finds nothing proves nothing.
@@ -43,12 +44,12 @@ class QuorumSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("quorum", rule, QuorumSimulation::run, QuorumSimulation::runWithout);
+        KnownSeeds.assertCaught("quorum", rule, QuorumSimulation.PLAN);
     }
 
     /// The last write of a row is not acknowledged, and follows an acknowledged one of the same process.
     @Test
     void aValueThatItsOwnWriterHasReplacedNeedNotBeListed() {
-        assertThat(QuorumSimulation.run(-1684597891434492928L).violation()).isEmpty();
+        assertThat(QuorumSimulation.PLAN.run(-1684597891434492928L).violation()).isEmpty();
     }
 }

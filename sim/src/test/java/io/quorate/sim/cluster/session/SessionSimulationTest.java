@@ -19,7 +19,7 @@ class SessionSimulationTest {
     @Tag("seeds")
     void noSeedFindsAnything() {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            assertThat(SessionSimulation.run(seed).violation())
+            assertThat(SessionSimulation.PLAN.run(seed).violation())
                     .as("./quorate sim --profile session --seed %d", seed)
                     .isEmpty();
         }
@@ -28,13 +28,13 @@ class SessionSimulationTest {
     @Test
     @Tag("slow")
     void theSameSeedGivesTheSameTrace() {
-        assertThat(SessionSimulation.run(1).traceHash())
-                .isEqualTo(SessionSimulation.run(1).traceHash());
+        assertThat(SessionSimulation.PLAN.run(1).traceHash())
+                .isEqualTo(SessionSimulation.PLAN.run(1).traceHash());
     }
 
     static Stream<Rule> simulated() {
-        return SessionSimulation.RULES.stream()
-                .filter(rule -> !SessionSimulation.UNIT_TESTED.containsKey(rule))
+        return SessionSimulation.PLAN.rules().stream()
+                .filter(rule -> !SessionSimulation.PLAN.unitTested().containsKey(rule))
                 .filter(KnownSeeds::isSought);
     }
 
@@ -43,6 +43,6 @@ class SessionSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("session", rule, SessionSimulation::run, SessionSimulation::runWithout);
+        KnownSeeds.assertCaught("session", rule, SessionSimulation.PLAN);
     }
 }

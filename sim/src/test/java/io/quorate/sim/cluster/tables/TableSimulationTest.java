@@ -17,7 +17,7 @@ class TableSimulationTest {
     @Tag("seeds")
     void noSeedFindsAnythingWrong() {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            SeedResult result = TableSimulation.run(seed);
+            SeedResult result = TableSimulation.PLAN.run(seed);
             assertThat(result.violation()).as("seed %d", seed).isEmpty();
         }
     }
@@ -25,15 +25,14 @@ class TableSimulationTest {
     @Test
     @Tag("slow")
     void theSameSeedGivesTheSameTrace() {
-        assertThat(TableSimulation.run(3).traceHash())
-                .isEqualTo(TableSimulation.run(3).traceHash());
+        assertThat(TableSimulation.PLAN.run(3).traceHash())
+                .isEqualTo(TableSimulation.PLAN.run(3).traceHash());
     }
 
     @Test
     @Tag("slow")
     @Tag("rules")
     void aTableThatOpensBeforeEveryPartitionHasClosedIsFound() {
-        KnownSeeds.assertCaught(
-                "tables", Rule.TABLE_OPENS_AFTER_CLOSE, TableSimulation::run, TableSimulation::runWithout);
+        KnownSeeds.assertCaught("tables", Rule.TABLE_OPENS_AFTER_CLOSE, TableSimulation.PLAN);
     }
 }

@@ -19,7 +19,7 @@ class TransactionSimulationTest {
     @Tag("seeds")
     void noSeedFindsAnything() {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            assertThat(TransactionSimulation.run(seed).violation())
+            assertThat(TransactionSimulation.PLAN.run(seed).violation())
                     .as("./quorate sim --profile transactions --seed %d", seed)
                     .isEmpty();
         }
@@ -28,13 +28,13 @@ class TransactionSimulationTest {
     @Test
     @Tag("slow")
     void theSameSeedGivesTheSameTrace() {
-        assertThat(TransactionSimulation.run(1).traceHash())
-                .isEqualTo(TransactionSimulation.run(1).traceHash());
+        assertThat(TransactionSimulation.PLAN.run(1).traceHash())
+                .isEqualTo(TransactionSimulation.PLAN.run(1).traceHash());
     }
 
     static Stream<Rule> simulated() {
-        return TransactionSimulation.RULES.stream()
-                .filter(rule -> !TransactionSimulation.UNIT_TESTED.containsKey(rule));
+        return TransactionSimulation.PLAN.rules().stream()
+                .filter(rule -> !TransactionSimulation.PLAN.unitTested().containsKey(rule));
     }
 
     @ParameterizedTest
@@ -42,6 +42,6 @@ class TransactionSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("transactions", rule, TransactionSimulation::run, TransactionSimulation::runWithout);
+        KnownSeeds.assertCaught("transactions", rule, TransactionSimulation.PLAN);
     }
 }

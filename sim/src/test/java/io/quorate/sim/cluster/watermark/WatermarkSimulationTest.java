@@ -19,7 +19,7 @@ class WatermarkSimulationTest {
     @Tag("seeds")
     void noSeedFindsAnything() {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            assertThat(WatermarkSimulation.run(seed).violation())
+            assertThat(WatermarkSimulation.PLAN.run(seed).violation())
                     .as("./quorate sim --profile watermark --seed %d", seed)
                     .isEmpty();
         }
@@ -28,13 +28,13 @@ class WatermarkSimulationTest {
     @Test
     @Tag("slow")
     void theSameSeedGivesTheSameTrace() {
-        assertThat(WatermarkSimulation.run(1).traceHash())
-                .isEqualTo(WatermarkSimulation.run(1).traceHash());
+        assertThat(WatermarkSimulation.PLAN.run(1).traceHash())
+                .isEqualTo(WatermarkSimulation.PLAN.run(1).traceHash());
     }
 
     static Stream<Rule> simulated() {
-        return WatermarkSimulation.RULES.stream()
-                .filter(rule -> !WatermarkSimulation.UNIT_TESTED.containsKey(rule))
+        return WatermarkSimulation.PLAN.rules().stream()
+                .filter(rule -> !WatermarkSimulation.PLAN.unitTested().containsKey(rule))
                 .filter(KnownSeeds::isSought);
     }
 
@@ -43,6 +43,6 @@ class WatermarkSimulationTest {
     @Tag("slow")
     @Tag("rules")
     void aDroppedRuleIsCaught(Rule rule) {
-        KnownSeeds.assertCaught("watermark", rule, WatermarkSimulation::run, WatermarkSimulation::runWithout);
+        KnownSeeds.assertCaught("watermark", rule, WatermarkSimulation.PLAN);
     }
 }
