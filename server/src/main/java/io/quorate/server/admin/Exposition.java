@@ -1,8 +1,6 @@
 package io.quorate.server.admin;
 
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
-import io.prometheus.metrics.model.snapshots.CounterSnapshot;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.InfoSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -36,7 +34,7 @@ public final class Exposition {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double MICROS_PER_SECOND = 1e6;
 
-    private final MetricSnapshots.Builder all = MetricSnapshots.builder();
+    private final Metrics all = new Metrics();
     private final Figures node;
     private final List<? extends Figures> shards;
     private final Totals totals;
@@ -68,13 +66,10 @@ public final class Exposition {
 
     private void process() {
         var facts = node.facts();
-        all.metricSnapshot(InfoSnapshot.builder()
-                .name("quorate_node")
-                .help("Version and transport of the node.")
+        all.declare(InfoSnapshot.builder(), "quorate_node", "Version and transport of the node.")
                 .dataPoint(InfoSnapshot.InfoDataPointSnapshot.builder()
                         .labels(Labels.of("version", facts.version(), "transport", facts.transport()))
-                        .build())
-                .build());
+                        .build());
         gauge(
                 "quorate_start_time_seconds",
                 "Start time of the node, in seconds since 1970.",
@@ -105,41 +100,34 @@ public final class Exposition {
                 "Time for which the collector has stopped the node.",
                 pauses.millis() / 1e3);
         gauge("quorate_heap_max_bytes", "Largest size of the heap.", facts.heapBytesMax());
-        var events = CounterSnapshot.builder().name("quorate_events").help("Events, by kind.");
+        var events = all.counter("quorate_events", "Events, by kind.");
         Map<String, Long> counts = new TreeMap<>();
         for (Figures shard : shards) shard.events().forEach((kind, count) -> counts.merge(kind, count, Long::sum));
-        counts.forEach((kind, count) -> events.dataPoint(point(count, Labels.of("kind", kind))));
-        all.metricSnapshot(events.build());
+        counts.forEach((kind, count) -> events.add(count, "kind", kind));
     }
 
     private void commands() {
-        var runs = CounterSnapshot.builder().name("quorate_commands").help("Commands that ran, by outcome.");
-        var durations = HistogramSnapshot.builder()
-                .name("quorate_command_duration_seconds")
-                .help("Time that commands ran on the shard's thread, without the wait for the sync.");
+        var runs = all.counter("quorate_commands", "Commands that ran, by outcome.");
+        var durations = all.declare(
+                HistogramSnapshot.builder(),
+                "quorate_command_duration_seconds",
+                "Time that commands ran on the shard's thread, without the wait for the sync.");
         for (CommandStats.Runs each : totals.commands().all()) {
             String name = each.command().name();
-            runs.dataPoint(
-                    point(each.latency().count() - each.failures(), Labels.of("command", name, "outcome", "ok")));
-            runs.dataPoint(point(each.failures(), Labels.of("command", name, "outcome", "error")));
+            runs.add(each.latency().count() - each.failures(), "command", name, "outcome", "ok");
+            runs.add(each.failures(), "command", name, "outcome", "error");
             durations.dataPoint(histogram(each.latency(), Labels.of("command", name)));
         }
-        all.metricSnapshot(runs.build());
-        all.metricSnapshot(durations.build());
         var times = new LatencyBuckets();
         for (Figures shard : shards)
             times.add(shard.clients().traffic().history().times());
-        all.metricSnapshot(HistogramSnapshot.builder()
-                .name("quorate_request_duration_seconds")
-                .help(
+        all.declare(
+                        HistogramSnapshot.builder(),
+                        "quorate_request_duration_seconds",
                         "Latency that clients see: from reading a request to its reply. Sampled, without blocking commands.")
-                .dataPoint(histogram(times, Labels.EMPTY))
-                .build());
-        var errors = CounterSnapshot.builder().name("quorate_error_replies").help("Error replies to clients, by code.");
-        totals.traffic()
-                .errorsByCode()
-                .forEach((code, count) -> errors.dataPoint(point(count, Labels.of("code", code))));
-        all.metricSnapshot(errors.build());
+                .dataPoint(histogram(times, Labels.EMPTY));
+        var errors = all.counter("quorate_error_replies", "Error replies to clients, by code.");
+        totals.traffic().errorsByCode().forEach((code, count) -> errors.add(count, "code", code));
         gauge(
                 "quorate_slow_log_entries",
                 "Commands in the slow log.",
@@ -161,15 +149,10 @@ public final class Exposition {
                 "quorate_connections_rejected",
                 "Clients refused because of maxclients.",
                 traffic.connectionsRejected());
-        var closed = CounterSnapshot.builder()
-                .name("quorate_connections_closed")
-                .help("Connections that the node has closed, by reason.");
+        var closed = all.counter("quorate_connections_closed", "Connections that the node has closed, by reason.");
         for (Traffic.Closed why : Traffic.Closed.values()) {
-            closed.dataPoint(point(
-                    traffic.connectionsClosed(why),
-                    Labels.of("reason", why.name().toLowerCase(Locale.ROOT))));
+            closed.add(traffic.connectionsClosed(why), "reason", why.name().toLowerCase(Locale.ROOT));
         }
-        all.metricSnapshot(closed.build());
         counter("quorate_received_bytes", "Bytes received from clients.", traffic.inputBytes());
         counter("quorate_sent_bytes", "Bytes sent to clients.", traffic.outputBytes());
     }
@@ -177,12 +160,10 @@ public final class Exposition {
     private void defences() {
         var guard = node.facts().guard();
         counter("quorate_failed_logins", "Wrong passwords, on all ports.", guard.failedCount());
-        var limited = CounterSnapshot.builder().name("quorate_limited").help("Refusals and waits, by their limit.");
+        var limited = all.counter("quorate_limited", "Refusals and waits, by their limit.");
         for (Traffic.Limited by : Traffic.Limited.values()) {
-            limited.dataPoint(point(
-                    totals.traffic().limitedCount(by), Labels.of("by", by.name().toLowerCase(Locale.ROOT))));
+            limited.add(totals.traffic().limitedCount(by), "by", by.name().toLowerCase(Locale.ROOT));
         }
-        all.metricSnapshot(limited.build());
         gauge(
                 "quorate_connections_without_login",
                 "Clients that have not logged in.",
@@ -213,11 +194,11 @@ public final class Exposition {
                 "quorate_commit_log_flushed_lsn",
                 "LSN up to which the log is no longer needed.",
                 totals.sum(its -> its.checkpoints().flushedLsn()));
-        all.metricSnapshot(HistogramSnapshot.builder()
-                .name("quorate_commit_log_sync_duration_seconds")
-                .help("Duration of syncs, from the request to the completion.")
-                .dataPoint(histogram(syncs, Labels.EMPTY))
-                .build());
+        all.declare(
+                        HistogramSnapshot.builder(),
+                        "quorate_commit_log_sync_duration_seconds",
+                        "Duration of syncs, from the request to the completion.")
+                .dataPoint(histogram(syncs, Labels.EMPTY));
     }
 
     private void rows() {
@@ -249,11 +230,8 @@ public final class Exposition {
                 TableUse::bytes);
         tables("quorate_table_max_bytes", "The option max-bytes; 0 for no bound.", TableUse::bytesMax);
         tables("quorate_table_full", "1 if the table refuses new data.", use -> use.isFull() ? 1 : 0);
-        var evicted =
-                CounterSnapshot.builder().name("quorate_table_evicted_keys").help("Keys that this node has evicted.");
-        totals.tableUses()
-                .forEach((table, use) -> evicted.dataPoint(point(use.evictedCount(), Labels.of("table", table))));
-        all.metricSnapshot(evicted.build());
+        var evicted = all.counter("quorate_table_evicted_keys", "Keys that this node has evicted.");
+        totals.tableUses().forEach((table, use) -> evicted.add(use.evictedCount(), "table", table));
         feeds(
                 "quorate_table_changes_bytes",
                 "Events of the change feed in the partitions that this node leads.",
@@ -265,20 +243,15 @@ public final class Exposition {
     }
 
     private void feeds(String name, String help, ToDoubleFunction<ChangeFeeds.Figures> figure) {
-        var gauge = GaugeSnapshot.builder().name(name).help(help);
+        var gauge = all.gauge(name, help);
         totals.tableUses()
-                .forEach((table, use) -> use.feed()
-                        .ifPresent(feed -> gauge.dataPoint(
-                                TableMetrics.point(figure.applyAsDouble(feed), Labels.of("table", table)))));
-        all.metricSnapshot(gauge.build());
+                .forEach((table, use) ->
+                        use.feed().ifPresent(feed -> gauge.add(figure.applyAsDouble(feed), "table", table)));
     }
 
     private void tables(String name, String help, ToLongFunction<TableUse> figure) {
-        var gauge = GaugeSnapshot.builder().name(name).help(help);
-        totals.tableUses()
-                .forEach((table, use) -> gauge.dataPoint(
-                        TableMetrics.point((double) figure.applyAsLong(use), Labels.of("table", table))));
-        all.metricSnapshot(gauge.build());
+        var gauge = all.gauge(name, help);
+        totals.tableUses().forEach((table, use) -> gauge.add(figure.applyAsLong(use), "table", table));
     }
 
     private void store() {
@@ -312,34 +285,15 @@ public final class Exposition {
     }
 
     private void transactions() {
-
-        all.metricSnapshot(CounterSnapshot.builder()
-                .name("quorate_transactions")
-                .help("Requests over several partitions that this node has coordinated, by outcome.")
-                .dataPoint(point(
-                        totals.sum(its -> its.shard().transactions().counts().writeCount()),
-                        Labels.of("outcome", "written")))
-                .dataPoint(point(
-                        totals.sum(its -> its.shard().transactions().counts().readCount()),
-                        Labels.of("outcome", "read")))
-                .dataPoint(point(
-                        totals.sum(its -> its.shard().transactions().counts().refusedCount()),
-                        Labels.of("outcome", "refused")))
-                .dataPoint(point(
-                        totals.sum(its -> its.shard().transactions().counts().uncertainCount()),
-                        Labels.of("outcome", "uncertain")))
-                .build());
-        all.metricSnapshot(CounterSnapshot.builder()
-                .name("quorate_transaction_retries")
-                .help("Attempts that were repeated, by reason.")
-                .dataPoint(point(
-                        totals.sum(its -> its.shard().transactions().counts().conflictCount()),
-                        Labels.of("reason", "conflict")))
-                .dataPoint(point(
-                        totals.sum(its -> its.shard().transactions().counts().retryCount()),
-                        Labels.of("reason", "fault")))
-                .build());
-
+        var outcomes = all.counter(
+                "quorate_transactions", "Requests over several partitions that this node has coordinated, by outcome.");
+        outcomes.add(totals.sum(its -> its.shard().transactions().counts().writeCount()), "outcome", "written");
+        outcomes.add(totals.sum(its -> its.shard().transactions().counts().readCount()), "outcome", "read");
+        outcomes.add(totals.sum(its -> its.shard().transactions().counts().refusedCount()), "outcome", "refused");
+        outcomes.add(totals.sum(its -> its.shard().transactions().counts().uncertainCount()), "outcome", "uncertain");
+        var retries = all.counter("quorate_transaction_retries", "Attempts that were repeated, by reason.");
+        retries.add(totals.sum(its -> its.shard().transactions().counts().conflictCount()), "reason", "conflict");
+        retries.add(totals.sum(its -> its.shard().transactions().counts().retryCount()), "reason", "fault");
         gauge(
                 "quorate_transactions_prepared",
                 "Intents in the partitions that this node leads.",
@@ -372,15 +326,14 @@ public final class Exposition {
         gauge("quorate_cluster_partitions_changing", "Partitions whose replica set is changing.", cluster.changing());
         gauge("quorate_cluster_partitions_short", "Partitions with too few replicas.", cluster.shortOfCopies());
         gauge("quorate_partitions_served", "Partitions that this node leads and serves.", cluster.servedHere());
-        var ignored = CounterSnapshot.builder()
-                .name("quorate_cluster_messages_ignored")
-                .help("Messages between replicas that this node ignored, by reason. Late messages are harmless.");
+        var ignored = all.counter(
+                "quorate_cluster_messages_ignored",
+                "Messages between replicas that this node ignored, by reason. Late messages are harmless.");
         for (Reception reason : Reception.values()) {
             if (reason == Reception.TAKEN) continue;
             long count = cluster.ignored().getOrDefault(reason, 0L);
-            ignored.dataPoint(point(count, Labels.of("reason", reason.reason())));
+            ignored.add(count, "reason", reason.reason());
         }
-        all.metricSnapshot(ignored.build());
         new TableMetrics(all, cluster).add();
         members("quorate_cluster_members", "Nodes by state.", cluster, _ -> 1);
         members(
@@ -424,83 +377,45 @@ public final class Exposition {
 
     private void clocks(
             String name, String help, ClusterFigures cluster, Function<ClockReading, Optional<Long>> millionths) {
-        var gauge = GaugeSnapshot.builder().name(name).help(help);
+        var gauge = all.gauge(name, help);
         for (MemberFigures member : cluster.members()) {
             Optional<Long> figure = member.clock().flatMap(millionths);
             if (figure.isEmpty()) continue;
-            gauge.dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder()
-                    .value(figure.get() / MICROS_PER_SECOND)
-                    .labels(Labels.of("node", member.name()))
-                    .build());
+            gauge.add(figure.get() / MICROS_PER_SECOND, "node", member.name());
         }
-        all.metricSnapshot(gauge.build());
     }
 
     private void links(String name, String help, ClusterFigures cluster, ToLongFunction<ClusterFigures.Link> bytes) {
-        var counter = CounterSnapshot.builder().name(name).help(help);
+        var counter = all.counter(name, help);
         for (MemberFigures member : cluster.members()) {
             member.link()
-                    .ifPresent(link -> counter.dataPoint(point(
+                    .ifPresent(link -> counter.add(
                             bytes.applyAsLong(link),
-                            Labels.of(
-                                    "node",
-                                    member.name(),
-                                    "region",
-                                    member.region(),
-                                    "zone",
-                                    member.zone(),
-                                    "way",
-                                    link.way().name().toLowerCase(Locale.ROOT)))));
+                            "node",
+                            member.name(),
+                            "region",
+                            member.region(),
+                            "zone",
+                            member.zone(),
+                            "way",
+                            link.way().name().toLowerCase(Locale.ROOT)));
         }
-        all.metricSnapshot(counter.build());
     }
 
     private void members(String name, String help, ClusterFigures cluster, ToLongFunction<MemberFigures> figure) {
-        var gauge = GaugeSnapshot.builder().name(name).help(help);
+        var gauge = all.gauge(name, help);
         for (MemberFigures member : cluster.members()) {
-            gauge.dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder()
-                    .value((double) figure.applyAsLong(member))
-                    .labels(Labels.of("node", member.name(), "zone", member.zone(), "state", member.state()))
-                    .build());
+            gauge.add(
+                    figure.applyAsLong(member), "node", member.name(), "zone", member.zone(), "state", member.state());
         }
-        all.metricSnapshot(gauge.build());
     }
 
-    private void gauge(String name, String help, long value) {
-        gauge(name, help, (double) value);
+    private void gauge(String name, String help, Number value) {
+        all.gauge(name, help).add(value);
     }
 
-    private void gauge(String name, String help, double value) {
-        all.metricSnapshot(GaugeSnapshot.builder()
-                .name(name)
-                .help(help)
-                .dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder()
-                        .value(value)
-                        .build())
-                .build());
-    }
-
-    private void counter(String name, String help, long value) {
-        counter(name, help, (double) value);
-    }
-
-    private void counter(String name, String help, double value) {
-        all.metricSnapshot(CounterSnapshot.builder()
-                .name(name)
-                .help(help)
-                .dataPoint(point(value, Labels.EMPTY))
-                .build());
-    }
-
-    private static CounterSnapshot.CounterDataPointSnapshot point(long value, Labels labels) {
-        return point((double) value, labels);
-    }
-
-    private static CounterSnapshot.CounterDataPointSnapshot point(double value, Labels labels) {
-        return CounterSnapshot.CounterDataPointSnapshot.builder()
-                .value(value)
-                .labels(labels)
-                .build();
+    private void counter(String name, String help, Number value) {
+        all.counter(name, help).add(value);
     }
 
     private static HistogramSnapshot.HistogramDataPointSnapshot histogram(LatencyBuckets latency, Labels labels) {

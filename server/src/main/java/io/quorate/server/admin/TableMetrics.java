@@ -1,9 +1,5 @@
 package io.quorate.server.admin;
 
-import io.prometheus.metrics.model.snapshots.CounterSnapshot;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
-import io.prometheus.metrics.model.snapshots.Labels;
-import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quorate.core.table.LeaderlessFigures;
 import io.quorate.core.table.LeaderlessFigures.Event;
 import io.quorate.server.cluster.ClusterFigures;
@@ -15,10 +11,10 @@ final class TableMetrics {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double MICROS_PER_SECOND = 1e6;
 
-    private final MetricSnapshots.Builder all;
+    private final Metrics all;
     private final ClusterFigures cluster;
 
-    TableMetrics(MetricSnapshots.Builder all, ClusterFigures cluster) {
+    TableMetrics(Metrics all, ClusterFigures cluster) {
         this.all = all;
         this.cluster = cluster;
     }
@@ -69,38 +65,22 @@ final class TableMetrics {
             String help,
             ToDoubleFunction<LeaderlessFigures> figure,
             Predicate<LeaderlessFigures> isKnown) {
-        var gauge = GaugeSnapshot.builder().name(name).help(help);
+        var gauge = all.gauge(name, help);
         cluster.leaderlessTables().forEach((table, figures) -> {
-            if (isKnown.test(figures)) gauge.dataPoint(point(figure.applyAsDouble(figures), Labels.of("table", table)));
+            if (isKnown.test(figures)) gauge.add(figure.applyAsDouble(figures), "table", table);
         });
-        all.metricSnapshot(gauge.build());
     }
 
     private void hints() {
-        var gauge = GaugeSnapshot.builder()
-                .name("quorate_table_hints")
-                .help("Rows that wait here for a node; each partition keeps up to 10,000.");
+        var gauge =
+                all.gauge("quorate_table_hints", "Rows that wait here for a node; each partition keeps up to 10,000.");
         cluster.leaderlessTables()
                 .forEach((table, figures) -> figures.hints()
-                        .forEach((node, count) -> gauge.dataPoint(
-                                point(count, Labels.of("table", table, "node", cluster.nameOf(node))))));
-        all.metricSnapshot(gauge.build());
-    }
-
-    static GaugeSnapshot.GaugeDataPointSnapshot point(double value, Labels labels) {
-        return GaugeSnapshot.GaugeDataPointSnapshot.builder()
-                .value(value)
-                .labels(labels)
-                .build();
+                        .forEach((node, count) -> gauge.add(count, "table", table, "node", cluster.nameOf(node))));
     }
 
     private void counter(String name, String help, Event event) {
-        var counter = CounterSnapshot.builder().name(name).help(help);
-        cluster.leaderlessTables()
-                .forEach((table, figures) -> counter.dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder()
-                        .value((double) figures.total(event))
-                        .labels(Labels.of("table", table))
-                        .build()));
-        all.metricSnapshot(counter.build());
+        var counter = all.counter(name, help);
+        cluster.leaderlessTables().forEach((table, figures) -> counter.add(figures.total(event), "table", table));
     }
 }

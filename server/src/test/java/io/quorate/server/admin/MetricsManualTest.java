@@ -19,11 +19,11 @@ class MetricsManualTest {
     private static final Path COMMITTED = Path.of("../docs/reference/metrics.md");
     private static final Path GENERATED = Path.of("target/metrics.md");
 
-    /// A call of a builder or of a helper, with the name and the help of a metric.
-    private static final Pattern METRIC = Pattern.compile(
-            "(\\w+)(?:\\.builder\\(\\)\\s*\\.name)?\\(\\s*\"(quorate_\\w+)\"(?:,|\\)\\s*\\.help\\()\\s*\"([^\"]+)\"");
+    /// A call of [Metrics] or of a helper, with the name and the help of a metric.
+    private static final Pattern METRIC =
+            Pattern.compile("(\\w+)\\(\\s*(?:\\w+\\.builder\\(\\),\\s*)?\"(quorate_\\w+)\",\\s*\"([^\"]+)\"");
 
-    private static final Pattern TYPE = Pattern.compile("(Gauge|Counter|Histogram|Info)Snapshot");
+    private static final Pattern TYPE = Pattern.compile("(?<=all\\.)(gauge|counter)|(Histogram|Info)(?=Snapshot)");
 
     private static final String HEAD = """
             # Metrics
@@ -60,7 +60,7 @@ class MetricsManualTest {
                 .results()
                 .findFirst()
                 .orElseThrow()
-                .group(1)
+                .group()
                 .toLowerCase(Locale.ROOT);
         String suffix = type.equals("counter") ? "_total" : type.equals("info") ? "_info" : "";
         return "| `" + metric.group(2) + suffix + "` | " + type + " | " + metric.group(3) + " |\n";

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
-import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.table.LeaderlessFigures;
 import io.quorate.core.time.RecentCount;
@@ -24,7 +23,7 @@ class TableMetricsTest {
     private static String text(SortedMap<String, LeaderlessFigures> tables) throws IOException {
         var cluster = new ClusterFigures(
                 List.of(), true, true, false, 1, 1, 0, 0, 0, 1, 1, Map.of(), tables, Map.of(THREE, "n3"));
-        MetricSnapshots.Builder all = MetricSnapshots.builder();
+        Metrics all = new Metrics();
         new TableMetrics(all, cluster).add();
         var bytes = new ByteArrayOutputStream();
         PrometheusTextFormatWriter.create().write(bytes, all.build(), EscapingScheme.DEFAULT);
