@@ -1,26 +1,21 @@
 package io.quorate.jobs.logins;
 
 import io.quorate.jobs.query.StoreOptions;
-import io.quorate.jobs.run.Bounds;
 import io.quorate.jobs.run.Figures;
+import io.quorate.jobs.run.JobCommand;
 import io.quorate.jobs.run.Run;
-import io.quorate.jobs.run.SparkOptions;
 import io.quorate.jobs.run.TextTable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `quorate batch active-users`.
 @Command(
@@ -29,14 +24,9 @@ import picocli.CommandLine.Spec;
             "Counts the users of each day, although logins are late.",
             "Waits for the watermark, and counts only the days that changed since its last run. Without a table, it"
                     + " starts a cluster of its own, and shows how a count goes wrong in both ways."
-        },
-        sortOptions = false,
-        abbreviateSynopsis = true)
-public final class ActiveUsersCommand implements Callable<Integer> {
+        })
+public final class ActiveUsersCommand extends JobCommand {
     private static final int WAIT_SECONDS = 60;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "TABLE", arity = "0..1", description = "The table of logins.")
     private @Nullable String table;
@@ -68,9 +58,6 @@ public final class ActiveUsersCommand implements Callable<Integer> {
     @Mixin
     private StoreOptions store;
 
-    @Mixin
-    private SparkOptions spark;
-
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (table == null) demonstrate();
@@ -79,14 +66,15 @@ public final class ActiveUsersCommand implements Callable<Integer> {
     }
 
     private void demonstrate() throws IOException, InterruptedException {
-        if (store.isGiven()
-                || Stream.of(userField, timeField, into, upTo, waitSeconds).anyMatch(Objects::nonNull)) {
-            throw new ParameterException(spec.commandLine(), "these options need a TABLE of logins");
-        }
-        if (!spark.isLocal()) throw new ParameterException(spec.commandLine(), "--master needs a TABLE of logins");
+        refuseIf(
+                store.isGiven()
+                        || Stream.of(userField, timeField, into, upTo, waitSeconds)
+                                .anyMatch(Objects::nonNull),
+                "these options need a TABLE of logins");
+        refuseIf(!isLocal(), "--master needs a TABLE of logins");
         // The nodes start while Spark does.
         try (var cluster = TrialCluster.launch();
-                Run run = Run.start(spark, spec.commandLine())) {
+                Run run = start()) {
             run.note("starting three nodes, which are removed at the end ...");
             cluster.awaitReady();
             new LateLogins(run, cluster).play();
@@ -95,11 +83,11 @@ public final class ActiveUsersCommand implements Callable<Integer> {
 
     private void update(String logins) throws IOException {
         int seconds = waitSeconds == null ? WAIT_SECONDS : waitSeconds;
-        Bounds.check(spec, "--wait", seconds, Duration.ofDays(1).toSeconds());
+        checkBounds("--wait", seconds, Duration.ofDays(1).toSeconds());
         String target = into == null ? "active_users" : into;
-        if (target.equals(logins)) throw new ParameterException(spec.commandLine(), "--into must name another table");
+        refuseIf(target.equals(logins), "--into must name another table");
         var job = new ActiveUsers(store, logins, userField == null ? "user" : userField, timeField, target);
-        try (Run run = Run.start(spark, spec.commandLine())) {
+        try (Run run = start()) {
             ActiveUsers.Report report =
                     job.update(run, upTo == null ? Instant.now() : upTo.toInstant(), Duration.ofSeconds(seconds));
             var days = new TextTable("day", "users", "this run");

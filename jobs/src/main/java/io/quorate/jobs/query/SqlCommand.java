@@ -6,10 +6,9 @@ import static org.apache.spark.sql.functions.lit;
 import io.quorate.client.QuorateClient;
 import io.quorate.jobs.files.Cells;
 import io.quorate.jobs.files.OutputFile;
-import io.quorate.jobs.run.Bounds;
 import io.quorate.jobs.run.Figures;
+import io.quorate.jobs.run.JobCommand;
 import io.quorate.jobs.run.Run;
-import io.quorate.jobs.run.SparkOptions;
 import io.quorate.jobs.run.TextTable;
 import io.quorate.spark.store.Keys;
 import io.quorate.spark.store.RowKind;
@@ -20,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Observation;
@@ -28,27 +26,17 @@ import org.apache.spark.sql.Row;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `quorate batch sql`.
-@Command(
-        name = "sql",
-        description = "Runs a query of Spark SQL over tables, and over Parquet, CSV and JSON files.",
-        sortOptions = false,
-        abbreviateSynopsis = true)
-public final class SqlCommand implements Callable<Integer> {
+@Command(name = "sql", description = "Runs a query of Spark SQL over tables, and over Parquet, CSV and JSON files.")
+public final class SqlCommand extends JobCommand {
     private static final int SHOWN_ROWS = 100;
     /// Rows that give a table its schema if the result is only shown: a look at a large table must not read all of it.
     private static final int SHOWN_SAMPLE_ROWS = 100_000;
     /// The words of a query that may stand for all columns but some, so that no scan would notice a missing one.
     private static final Pattern ALL_BUT_SOME = Pattern.compile("(?i)\\bEXCEPT\\b|^\\s*DESC|\\|>");
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(
             paramLabel = "QUERY",
@@ -106,9 +94,6 @@ public final class SqlCommand implements Callable<Integer> {
     @Mixin
     private SourceOptions inputs;
 
-    @Mixin
-    private SparkOptions spark;
-
     @Override
     public Integer call() throws IOException, InterruptedException {
         checkOptions();
@@ -120,7 +105,7 @@ public final class SqlCommand implements Callable<Integer> {
                 if (rowKind == null) rowKind = StoredKind.of(client, Keys.ofTable(into));
             }
         }
-        try (Run run = Run.start(spark, spec.commandLine())) {
+        try (Run run = start()) {
             var sources = new Sources(run, inputs);
             if (file == null && into == null && !ALL_BUT_SOME.matcher(query).find()) sources.sample(SHOWN_SAMPLE_ROWS);
             Dataset<Row> rows = Query.rows(query, run.spark(), sources);
@@ -145,11 +130,7 @@ public final class SqlCommand implements Callable<Integer> {
         refuseIf(overwrites && !writes, "--overwrite needs --output or --into");
         refuseIf(dropsFormulaGuard && output == null, "--no-formula-guard needs a CSV file as output");
         refuseIf(limit != null && writes, "--limit is for the terminal: put LIMIT into the query");
-        if (limit != null) Bounds.check(spec, "--limit", limit, Bounds.SHOWN_ROWS_MAX);
-    }
-
-    private void refuseIf(boolean isWrong, String message) {
-        if (isWrong) throw new ParameterException(spec.commandLine(), message);
+        if (limit != null) checkBounds("--limit", limit, SHOWN_ROWS_MAX);
     }
 
     private String store(Dataset<Row> rows, String table, String key, boolean isKindGiven) throws InterruptedException {

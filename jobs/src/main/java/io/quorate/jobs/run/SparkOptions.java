@@ -15,7 +15,7 @@ import org.apache.spark.SparkConf;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The options that say where and how Spark runs a job.
+/// The options that say where and how Spark runs a job. Their `order` puts them last in the help.
 public final class SparkOptions {
     /// The jars of a job that a Spark cluster lacks.
     private static final Pattern SHIPPED = Pattern.compile(
@@ -25,28 +25,31 @@ public final class SparkOptions {
 
     @Option(
             names = "--master",
+            order = 1,
             paramLabel = "URL",
             description = "Where Spark runs: local[N], or a cluster such as spark://host:7077 (default: local[*]).")
     private String master = "local[*]";
 
     @Option(
             names = "--event-log",
+            order = 1,
             paramLabel = "DIR",
             description = "Write Spark's event log into this folder, for quorate batch doctor.")
     private @Nullable Path eventLog;
 
-    @Option(names = "--conf", paramLabel = "KEY=VALUE", description = "A setting of Spark; may be repeated.")
+    @Option(names = "--conf", order = 1, paramLabel = "KEY=VALUE", description = "A setting of Spark; may be repeated.")
     private Map<String, String> settings = new LinkedHashMap<>();
 
     @Option(
             names = {"-h", "--help"},
+            order = 1,
             usageHelp = true,
             description = "Show this help.")
     @SuppressWarnings("UnusedVariable") // picocli reads it
     private boolean wantsHelp;
 
     /// Switches Spark's log on. Log4j reads its level once, so this happens while the arguments are parsed.
-    @Option(names = "--verbose", description = "Show Spark's log, and the stack trace of a failure.")
+    @Option(names = "--verbose", order = 1, description = "Show Spark's log, and the stack trace of a failure.")
     void setVerbose(boolean isVerbose) {
         if (isVerbose) System.setProperty(Run.LOG_LEVEL, "info");
     }

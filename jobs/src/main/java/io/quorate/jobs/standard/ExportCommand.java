@@ -5,17 +5,15 @@ import io.quorate.jobs.files.FileOptions;
 import io.quorate.jobs.files.OutputFile;
 import io.quorate.jobs.query.SourceOptions;
 import io.quorate.jobs.query.Sources;
-import io.quorate.jobs.run.Bounds;
 import io.quorate.jobs.run.Figures;
+import io.quorate.jobs.run.JobCommand;
 import io.quorate.jobs.run.Run;
-import io.quorate.jobs.run.SparkOptions;
 import io.quorate.jobs.run.TextTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.apache.commons.io.file.PathUtils;
 import org.apache.spark.sql.Column;
 import org.apache.spark.sql.Dataset;
@@ -24,22 +22,14 @@ import org.apache.spark.sql.functions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `quorate batch export`. Parquet stores each column by itself, so a query reads only the columns that it names.
 @Command(
         name = "export",
-        description = "Exports to Parquet, and shows the bytes that a query of a few columns reads there.",
-        sortOptions = false,
-        abbreviateSynopsis = true)
-public final class ExportCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+        description = "Exports to Parquet, and shows the bytes that a query of a few columns reads there.")
+public final class ExportCommand extends JobCommand {
     @Parameters(paramLabel = "INPUT", arity = "0..1", description = "A table or a file (default: generated orders).")
     private @Nullable String name;
 
@@ -65,20 +55,17 @@ public final class ExportCommand implements Callable<Integer> {
     @Mixin
     private SourceOptions inputs;
 
-    @Mixin
-    private SparkOptions spark;
-
     @Override
     public Integer call() throws IOException {
         refuseIf(name != null && rows != null, "--rows is for generated orders, not for " + name);
         refuseIf(output == null && (name != null || overwrites), "name the folder to write with --output");
         refuseIf(output != null && !output.matches(".*\\.parquet/?"), "--output: the name must end in .parquet");
-        if (rows != null) Bounds.check(spec, "--rows", rows, Integer.MAX_VALUE);
+        if (rows != null) checkBounds("--rows", rows, Integer.MAX_VALUE);
         if (output != null) {
             export(output, true);
             return 0;
         }
-        refuseIf(!spark.isLocal(), "a cluster needs --output, with a folder that all its executors reach");
+        refuseIf(!isLocal(), "a cluster needs --output, with a folder that all its executors reach");
         Path scratch = Files.createTempDirectory("quorate-export");
         try {
             export(scratch.resolve("orders.parquet").toString(), false);
@@ -90,7 +77,7 @@ public final class ExportCommand implements Callable<Integer> {
 
     private void export(String folder, boolean isKept) throws IOException {
         var file = new OutputFile(folder, overwrites);
-        try (Run run = Run.start(spark, spec.commandLine())) {
+        try (Run run = start()) {
             var sources = new Sources(run, inputs);
             Dataset<Row> input =
                     name == null ? Shop.orders(run.spark(), rows == null ? Shop.ORDERS : rows) : sources.open(name);
@@ -127,9 +114,5 @@ public final class ExportCommand implements Callable<Integer> {
 
     private static void add(TextTable queries, String query, Figures figures) {
         queries.add(query, Figures.bytes(figures.readBytes()), figures.time());
-    }
-
-    private void refuseIf(boolean isWrong, String message) {
-        if (isWrong) throw new ParameterException(spec.commandLine(), message);
     }
 }

@@ -8,38 +8,26 @@ import static org.apache.spark.sql.functions.xxhash64;
 
 import io.quorate.jobs.query.SourceOptions;
 import io.quorate.jobs.query.Sources;
-import io.quorate.jobs.run.Bounds;
 import io.quorate.jobs.run.Figures;
+import io.quorate.jobs.run.JobCommand;
 import io.quorate.jobs.run.Refusal;
 import io.quorate.jobs.run.Run;
-import io.quorate.jobs.run.SparkOptions;
 import io.quorate.jobs.run.TextTable;
 import io.quorate.spark.value.Uses;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `quorate batch join`. A shuffle moves both sides; a broadcast moves only the small side, to every executor.
-@Command(
-        name = "join",
-        description = "Joins by shuffle and by broadcast, and shows the bytes that each way moved.",
-        sortOptions = false,
-        abbreviateSynopsis = true)
-public final class JoinCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+@Command(name = "join", description = "Joins by shuffle and by broadcast, and shows the bytes that each way moved.")
+public final class JoinCommand extends JobCommand {
     @Parameters(
             paramLabel = "INPUT",
             description = "The large and the small table or file (default: generated orders and customers).")
@@ -54,18 +42,15 @@ public final class JoinCommand implements Callable<Integer> {
     @Mixin
     private SourceOptions inputs;
 
-    @Mixin
-    private SparkOptions spark;
-
     @Override
     public Integer call() throws IOException {
         boolean isGenerated = names.isEmpty() && column == null;
-        if (!isGenerated && (names.size() != 2 || column == null || rows != null)) {
-            throw new ParameterException(spec.commandLine(), "give two inputs and --on, or at most --rows");
-        }
+        refuseIf(
+                !isGenerated && (names.size() != 2 || column == null || rows != null),
+                "give two inputs and --on, or at most --rows");
         long orders = rows == null ? Shop.ORDERS : rows;
-        Bounds.check(spec, "--rows", orders, Integer.MAX_VALUE);
-        try (Run run = Run.start(spark, spec.commandLine())) {
+        checkBounds("--rows", orders, Integer.MAX_VALUE);
+        try (Run run = start()) {
             var sources = new Sources(run, inputs);
             Dataset<Row> large = isGenerated ? Shop.orders(run.spark(), orders) : sources.open(names.get(0));
             Dataset<Row> small = isGenerated ? Shop.customers(run.spark()) : sources.open(names.get(1));

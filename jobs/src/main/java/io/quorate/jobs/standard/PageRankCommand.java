@@ -2,11 +2,10 @@ package io.quorate.jobs.standard;
 
 import io.quorate.jobs.files.DataFiles;
 import io.quorate.jobs.files.FileOptions;
-import io.quorate.jobs.run.Bounds;
 import io.quorate.jobs.run.Figures;
+import io.quorate.jobs.run.JobCommand;
 import io.quorate.jobs.run.Refusal;
 import io.quorate.jobs.run.Run;
-import io.quorate.jobs.run.SparkOptions;
 import io.quorate.jobs.run.TextTable;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -15,29 +14,18 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.apache.spark.api.java.JavaPairRDD;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import scala.Tuple2;
 
 /// `quorate batch page-rank`.
-@Command(
-        name = "page-rank",
-        description = "Ranks Debian's packages by the packages that depend on them.",
-        sortOptions = false,
-        abbreviateSynopsis = true)
-public final class PageRankCommand implements Callable<Integer> {
+@Command(name = "page-rank", description = "Ranks Debian's packages by the packages that depend on them.")
+public final class PageRankCommand extends JobCommand {
     private static final int ROUNDS_MAX = 1_000;
     private static final String NAME_A_FILE = "or name a Packages file from a mirror of Debian";
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "FILE", description = "Packages files of Debian (default: all that apt knows).")
     private List<String> names = new ArrayList<>();
@@ -51,15 +39,12 @@ public final class PageRankCommand implements Callable<Integer> {
             description = "Most rounds, if the ranks still change (default: 100).")
     private int roundsMax = 100;
 
-    @Mixin
-    private SparkOptions spark;
-
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Bounds.check(spec, "--limit", limit, Bounds.SHOWN_ROWS_MAX);
-        Bounds.check(spec, "--rounds", roundsMax, ROUNDS_MAX);
+        checkBounds("--limit", limit, SHOWN_ROWS_MAX);
+        checkBounds("--rounds", roundsMax, ROUNDS_MAX);
         List<Tuple2<String, List<String>>> known = names.isEmpty() ? knownToApt() : List.of();
-        try (Run run = Run.start(spark, spec.commandLine())) {
+        try (Run run = start()) {
             JavaPairRDD<String, List<String>> graph = names.isEmpty()
                     ? run.context().parallelizePairs(known)
                     : new DataFiles(run, new FileOptions()).lines(names).mapPartitionsToPair(PackageIndex::read);

@@ -2,11 +2,10 @@ package io.quorate.jobs.standard;
 
 import io.quorate.jobs.files.DataFiles;
 import io.quorate.jobs.files.FileOptions;
-import io.quorate.jobs.run.Bounds;
 import io.quorate.jobs.run.Figures;
+import io.quorate.jobs.run.JobCommand;
 import io.quorate.jobs.run.Refusal;
 import io.quorate.jobs.run.Run;
-import io.quorate.jobs.run.SparkOptions;
 import io.quorate.jobs.run.TextTable;
 import java.io.IOException;
 import java.io.Serializable;
@@ -17,32 +16,23 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.apache.spark.HashPartitioner;
 import org.apache.spark.api.java.JavaPairRDD;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import scala.Tuple2;
 
 /// `quorate batch word-count`. A combiner sums the words of a task before the shuffle (Dean and Ghemawat 2004,
 /// section 4.3).
 @Command(
         name = "word-count",
-        description = "Counts words without and with a combiner, and shows the bytes that each way moved.",
-        sortOptions = false,
-        abbreviateSynopsis = true)
-public final class WordCountCommand implements Callable<Integer> {
+        description = "Counts words without and with a combiner, and shows the bytes that each way moved.")
+public final class WordCountCommand extends JobCommand {
     /// Letters and digits, with apostrophes between them.
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}]*+(?:'\\p{L}++)*+");
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "FILE", description = "Text files or folders (default: Quorate's manual).")
     private List<String> names = new ArrayList<>();
@@ -56,17 +46,14 @@ public final class WordCountCommand implements Callable<Integer> {
             description = "Encoding of the files (default: UTF-8, or that of a byte order mark).")
     private @Nullable String encoding;
 
-    @Mixin
-    private SparkOptions spark;
-
     @Override
     public Integer call() throws IOException {
-        Bounds.check(spec, "--limit", limit, Bounds.SHOWN_ROWS_MAX);
+        checkBounds("--limit", limit, SHOWN_ROWS_MAX);
         List<String> inputs = names.isEmpty()
                 ? List.of(
                         Path.of(System.getProperty("quorate.root", "."), "docs").toString())
                 : names;
-        try (Run run = Run.start(spark, spec.commandLine())) {
+        try (Run run = start()) {
             JavaPairRDD<String, Long> ones = new DataFiles(run, FileOptions.withEncoding(encoding))
                     .lines(inputs)
                     .flatMapToPair(WordCountCommand::words);
