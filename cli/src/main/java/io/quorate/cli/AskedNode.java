@@ -30,6 +30,21 @@ public final class AskedNode {
         return new ClientPort(host, port, new Access(login.user(), login.password(), tls.contextOfNode()));
     }
 
+    /// A request to a node.
+    interface Question<T> {
+        T putTo(ClientPort node) throws IOException;
+    }
+
+    /// Asks the node. If no node listens, the failure says so.
+    <T> T ask(Question<T> question) throws IOException {
+        ClientPort asked = port();
+        try {
+            return question.putTo(asked);
+        } catch (ConnectException nobody) {
+            throw unreachable(asked.toString(), nobody);
+        }
+    }
+
     /// The failure to report when no node listens.
     ///
     /// @param asked the addresses that were tried

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.cli.terminal.BaseCommand;
 import io.quorate.cli.terminal.Consent;
 import io.quorate.doctor.analysis.Diagnosis;
 import io.quorate.doctor.analysis.Scalability;
@@ -19,7 +20,6 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /// `quorate batch`: commands for jobs of Apache Spark.
@@ -28,22 +28,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "batch",
         description = "Runs SQL and standard jobs on Apache Spark, and examines any job of Spark.",
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
             "Jobs need Apache Spark: set SPARK_HOME, or run fetch-spark once.",
             "A checkout downloads its own on first use."
         })
-final class BatchCommand implements Runnable {
-    @CommandLine.Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        spec.commandLine().usage(spec.commandLine().getOut());
-    }
-
+final class BatchCommand extends CommandGroup {
     /// The command with its jobs, followed by the doctor.
     static CommandLine withJobs() {
         var batch = new CommandLine(new BatchCommand());
@@ -79,11 +69,10 @@ final class BatchCommand implements Runnable {
                 "It comes from Maven Central, or the mirror in ~/.m2/settings.xml.",
                 "The tarball verifies the checksums, and keeps Spark in ~/.cache/quorate,",
                 "or in $XDG_CACHE_HOME/quorate."
-            },
-            mixinStandardHelpOptions = true)
-    static final class FetchSpark implements Runnable {
+            })
+    static final class FetchSpark extends BaseCommand {
         @Override
-        public void run() {
+        public Integer call() {
             throw withoutScript("fetch-spark");
         }
     }
@@ -95,12 +84,8 @@ final class BatchCommand implements Runnable {
                 "Says where the time of a Spark job goes, and what more cores would bring.",
                 "Reads the event log of any job: run it with spark.eventLog.enabled=true. Logs of the same job on three"
                         + " or more numbers of cores also show when more cores begin to slow it down."
-            },
-            mixinStandardHelpOptions = true)
-    static final class Doctor implements Callable<Integer> {
-        @CommandLine.Spec
-        private CommandSpec spec;
-
+            })
+    static final class Doctor extends BaseCommand {
         @Parameters(
                 paramLabel = "LOG",
                 arity = "1..*",
@@ -119,10 +104,10 @@ final class BatchCommand implements Runnable {
             if (svg != null
                     && Files.isRegularFile(svg)
                     && !svg.toString().toLowerCase(Locale.ROOT).endsWith(".svg")) {
-                throw new ParameterException(spec.commandLine(), "--svg: " + svg + " exists, and is no .svg file");
+                throw wrong("--svg: " + svg + " exists, and is no .svg file");
             }
             if (svg != null) consent.requireToReplace(svg);
-            PrintWriter err = spec.commandLine().getErr();
+            PrintWriter err = err();
             List<Diagnosis> diagnoses = new ArrayList<>();
             for (Path log : logs) {
                 EventLogs.read(
@@ -137,7 +122,7 @@ final class BatchCommand implements Runnable {
             if (fits.isEmpty()) {
                 reports.add("Logs of one job on three or more numbers of cores show when more cores slow it down.\n");
             }
-            PrintWriter out = spec.commandLine().getOut();
+            PrintWriter out = out();
             out.print(String.join("\n\n", reports));
             out.flush();
             if (svg != null) Files.writeString(svg, SvgReport.of(diagnoses, fits));

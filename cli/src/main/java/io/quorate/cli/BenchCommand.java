@@ -12,13 +12,13 @@ import io.quorate.bench.figures.Runner;
 import io.quorate.bench.parts.Parts;
 import io.quorate.bench.peer.ServerCommand;
 import io.quorate.bench.single.SingleNodeBenchmark;
+import io.quorate.cli.terminal.BaseCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -29,7 +29,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "bench",
         description = "Compares Quorate with its peers on this machine.",
-        mixinStandardHelpOptions = true,
         subcommands = {
             HeadlineCommand.class,
             BenchCommand.Single.class,
@@ -45,17 +44,8 @@ import picocli.CommandLine.Parameters;
             BenchCommand.Costs.class,
             BenchCommand.Aging.class,
             BenchCommand.PartsOfARequest.class
-        },
-        synopsisSubcommandLabel = "COMMAND")
-final class BenchCommand implements Runnable {
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
-
-    @Override
-    public void run() {
-        spec.commandLine().usage(spec.commandLine().getOut());
-    }
-
+        })
+final class BenchCommand extends CommandGroup {
     /// `quorate bench batch`. The script `quorate` of a checkout starts it on Spark's class path, and not here.
     @Command(name = "batch", description = "Compares Spark on Quorate with Spark on Redis and on Parquet.")
     static final class Batch implements Runnable {
@@ -73,9 +63,8 @@ final class BenchCommand implements Runnable {
     /// `quorate bench parts`: the costs of the parts of a request.
     @Command(
             name = "parts",
-            description = "Measures decoding, encoding, a point read and a write set with JMH, in nanoseconds.",
-            mixinStandardHelpOptions = true)
-    static final class PartsOfARequest implements Callable<Integer> {
+            description = "Measures decoding, encoding, a point read and a write set with JMH, in nanoseconds.")
+    static final class PartsOfARequest extends BaseCommand {
         @Parameters(
                 arity = "0..1",
                 paramLabel = "PATTERN",
@@ -92,9 +81,8 @@ final class BenchCommand implements Runnable {
     /// `quorate bench costs`: the costs of commands on small and large collections.
     @Command(
             name = "costs",
-            description = "Counts the rows that commands read and write on collections of 100 elements and more.",
-            mixinStandardHelpOptions = true)
-    static final class Costs implements Callable<Integer> {
+            description = "Counts the rows that commands read and write on collections of 100 elements and more.")
+    static final class Costs extends BaseCommand {
         @Option(
                 names = "--elements",
                 paramLabel = "N",

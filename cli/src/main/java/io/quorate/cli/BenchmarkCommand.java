@@ -4,23 +4,20 @@ import io.quorate.bench.figures.Benchmark;
 import io.quorate.bench.figures.Plan;
 import io.quorate.bench.figures.Rounds;
 import io.quorate.bench.figures.Runner;
+import io.quorate.cli.terminal.BaseCommand;
 import io.quorate.server.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// A subcommand of `quorate bench` whose benchmark a [Runner] runs.
-@Command(
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
-        footer = "Status 1 if a target is missed, or a reply is wrong.")
-abstract class BenchmarkCommand implements Callable<Integer> {
+@Command(footer = "Status 1 if a target is missed, or a reply is wrong.")
+abstract class BenchmarkCommand extends BaseCommand {
     @Option(names = "--markdown", description = "Print the report as a Markdown table.")
     private boolean markdown;
 

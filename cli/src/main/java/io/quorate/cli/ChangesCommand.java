@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.cli.terminal.BaseCommand;
 import io.quorate.cli.terminal.StandardOutput;
 import io.quorate.server.authority.WholeFile;
 import io.quorate.server.client.RespClient;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -27,10 +27,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Prints the changes of a table as JSON lines, and waits for more. TABLE ALTER name changes=24h turns its feed on.",
             "With --cursor-file a later run goes on where this one has ended. The file is written after each page of lines, so after a kill the last page may be printed again."
-        },
-        mixinStandardHelpOptions = true,
-        sortOptions = false)
-final class ChangesCommand implements Callable<Integer> {
+        })
+final class ChangesCommand extends BaseCommand {
     private static final int BLOCK_MILLIS = 5_000;
 
     /// Longer than a wait for events, and than a node takes to name a partition that stalls.
@@ -41,9 +39,6 @@ final class ChangesCommand implements Callable<Integer> {
 
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final int FILE_BYTES_MAX = 1_024;
-
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
 
     @CommandLine.Mixin
     private AskedNode node;
@@ -74,7 +69,7 @@ final class ChangesCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         try {
-            follow(start(), spec.commandLine().getOut());
+            follow(start(), out());
             return 0;
         } catch (ConnectException nobody) {
             throw AskedNode.unreachable(node.port().toString(), nobody);

@@ -1,10 +1,8 @@
 package io.quorate.cli;
 
-import io.quorate.cli.status.ClientPort;
 import io.quorate.cli.status.ClockReport;
+import io.quorate.cli.terminal.BaseCommand;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -12,24 +10,14 @@ import picocli.CommandLine.Command;
 @Command(
         name = "clocks",
         description = "Shows the offset and the drift of each node's clock to each other one, and which clock is"
-                + " probably wrong.",
-        mixinStandardHelpOptions = true,
-        sortOptions = false)
-final class ClocksCommand implements Callable<Integer> {
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
-
+                + " probably wrong.")
+final class ClocksCommand extends BaseCommand {
     @CommandLine.Mixin
     private AskedNode node;
 
     @Override
     public Integer call() throws IOException {
-        ClientPort clients = node.port();
-        try {
-            spec.commandLine().getOut().println(ClockReport.ask(clients));
-            return 0;
-        } catch (ConnectException nobody) {
-            throw AskedNode.unreachable(clients.toString(), nobody);
-        }
+        out().println(node.ask(ClockReport::ask));
+        return 0;
     }
 }

@@ -1,22 +1,18 @@
 package io.quorate.cli;
 
+import io.quorate.cli.terminal.BaseCommand;
 import io.quorate.server.config.Manual;
 import io.quorate.server.config.RedisConf;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /// `quorate config`: prints a configuration file to start from.
 @Command(
         name = "config",
-        description = "Prints a configuration file for --config: every key with its bounds and its default.",
-        mixinStandardHelpOptions = true)
-final class ConfigCommand implements Runnable {
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
-
+        description = "Prints a configuration file for --config: every key with its bounds and its default.")
+final class ConfigCommand extends BaseCommand {
     @Option(
             names = "--from",
             paramLabel = "FILE",
@@ -24,8 +20,9 @@ final class ConfigCommand implements Runnable {
     private @Nullable Path from;
 
     @Override
-    public void run() {
-        spec.commandLine().getOut().print(from == null ? Manual.file() : RedisConf.translate(from));
-        spec.commandLine().getOut().flush();
+    public Integer call() {
+        out().print(from == null ? Manual.file() : RedisConf.translate(from));
+        out().flush();
+        return 0;
     }
 }

@@ -4,11 +4,11 @@ import io.quorate.cli.migration.Export;
 import io.quorate.cli.migration.Server;
 import io.quorate.cli.progress.Progress;
 import io.quorate.cli.rdb.RdbWriter;
+import io.quorate.cli.terminal.BaseCommand;
 import io.quorate.cli.terminal.Consent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -19,13 +19,8 @@ import picocli.CommandLine.Option;
         description = {
             "Writes the keys of all databases, as they are at one moment, and the libraries of functions to an RDB file, while clients are served. Locks, users and the options of tables are not part of it.",
             "The file appears only when it is whole. Status 1 if a key is left out."
-        },
-        mixinStandardHelpOptions = true,
-        sortOptions = false)
-final class ExportCommand implements Callable<Integer> {
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
-
+        })
+final class ExportCommand extends BaseCommand {
     @Option(
             names = "--from",
             paramLabel = "URL",
@@ -60,17 +55,14 @@ final class ExportCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Path folder = to.toAbsolutePath().getParent();
         if (folder == null || !Files.isDirectory(folder) || Files.exists(to) && !Files.isRegularFile(to)) {
-            throw new CommandLine.ParameterException(
-                    spec.commandLine(), "--to: " + to + " (must be a file in a folder that exists)");
+            throw wrong("--to: " + to + " (must be a file in a folder that exists)");
         }
         Server source =
                 from.password().isEmpty() || login.isGiven() ? from.withLogin(login.user(), login.password()) : from;
         if (tls.isOn() || from.tls().isPresent()) source = source.with(tls.read());
-        else if (tls.hasFiles())
-            throw new CommandLine.ParameterException(
-                    spec.commandLine(), "--cacert, --cert and --key need --tls, or an address with rediss://");
+        else if (tls.hasFiles()) throw wrong("--cacert, --cert and --key need --tls, or an address with rediss://");
         consent.requireToReplace(to);
-        var out = spec.commandLine().getOut();
+        var out = out();
         boolean isWhole = new Export(source, out).run(to, format, Progress.isTerminal());
         out.flush();
         return isWhole ? 0 : 1;

@@ -1,9 +1,9 @@
 package io.quorate.cli;
 
 import io.quorate.bench.headline.HeadlineBenchmark;
+import io.quorate.cli.terminal.BaseCommand;
 import io.quorate.server.config.Build;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -13,9 +13,8 @@ import picocli.CommandLine.Mixin;
         description = {
             "Measures the published figures beside Redis 8, Valkey, Kvrocks and etcd, in up to about an hour.",
             "Writes their tables into README.md and docs/reference/performance.md of this checkout, and their chart. Leave the machine alone meanwhile."
-        },
-        mixinStandardHelpOptions = true)
-final class HeadlineCommand implements Callable<Integer> {
+        })
+final class HeadlineCommand extends BaseCommand {
     @Mixin
     private FolderOption folder;
 

@@ -8,6 +8,7 @@ import io.quorate.cli.migration.Migration;
 import io.quorate.cli.migration.Outcome;
 import io.quorate.cli.migration.Server;
 import io.quorate.cli.progress.Progress;
+import io.quorate.cli.terminal.BaseCommand;
 import io.quorate.cli.terminal.StandardOutput;
 import io.quorate.server.config.SecretFiles;
 import io.quorate.server.tls.ClientTls;
@@ -19,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.OptionalInt;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -40,18 +40,13 @@ import picocli.CommandLine.Option;
                     + " unless --from has files of its own.",
             "After an interruption, run the same command again. Status 0: all keys are equal, and the source took no"
                     + " write meanwhile. Status 3: the source is still changing. Status 1: any other failure."
-        },
-        mixinStandardHelpOptions = true,
-        sortOptions = false)
-final class ImportCommand implements Callable<Integer> {
+        })
+final class ImportCommand extends BaseCommand {
     /// The status for a source that still takes writes. 2 is that of a wrong option.
     private static final int STATUS_CHANGING = 3;
 
     /// See [Job#quiet].
     private static final Duration QUIET = Duration.ofSeconds(1);
-
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
 
     @Option(
             names = "--from",
@@ -155,14 +150,11 @@ final class ImportCommand implements Callable<Integer> {
         Server target = target();
         boolean areFilesUsed = target.tls().isPresent() || source.tls().isPresent() && !hasFilesOfSource();
         if (tls.hasFiles() && !areFilesUsed) {
-            throw new CommandLine.ParameterException(
-                    spec.commandLine(), "--cacert, --cert and --key need --tls, or an address with rediss://");
+            throw wrong("--cacert, --cert and --key need --tls, or an address with rediss://");
         }
         Databases.Choice choice = database == null ? new Databases.Choice(source.database()) : database;
         if (source.database().isPresent() && !choice.number().equals(source.database())) {
-            throw new CommandLine.ParameterException(
-                    spec.commandLine(),
-                    "--from names database " + source.database().getAsInt() + ", but --db names another");
+            throw wrong("--from names database " + source.database().getAsInt() + ", but --db names another");
         }
         Job job = job(target, choice, source.toString());
         refuseIf(isFollowing && isPruning, "--prune is not for --follow, which deletes what the source deletes");
@@ -171,18 +163,11 @@ final class ImportCommand implements Callable<Integer> {
 
     private Job job(Server target, Databases.Choice choice, String source) {
         Path file = state == null ? usualState(source, target) : state;
-        return new Job(
-                target,
-                choice,
-                file,
-                isOverwriting,
-                QUIET,
-                Progress.isTerminal(),
-                spec.commandLine().getOut());
+        return new Job(target, choice, file, isOverwriting, QUIET, Progress.isTerminal(), out());
     }
 
     private int statusOf(Outcome outcome) {
-        var out = spec.commandLine().getOut();
+        var out = out();
         if (outcome == Outcome.WITHOUT_REFUSED && !skipsRefused) {
             out.println("everything else is here. Mend the cause and import again, or do without what is named above:"
                     + " with --skip-refused the status is 0");
@@ -226,11 +211,7 @@ final class ImportCommand implements Callable<Integer> {
         var hook = new Thread(
                 () -> {
                     following.switchOver();
-                    Runtime.getRuntime()
-                            .halt(StandardOutput.statusAfter(
-                                    status.join(),
-                                    spec.commandLine().getOut(),
-                                    spec.commandLine().getErr()));
+                    Runtime.getRuntime().halt(StandardOutput.statusAfter(status.join(), out(), err()));
                 },
                 "switch");
         Runtime.getRuntime().addShutdownHook(hook);
@@ -239,17 +220,13 @@ final class ImportCommand implements Callable<Integer> {
         try {
             outcome = statusOf(following.run(skipsRefused));
         } catch (IOException failure) {
-            spec.commandLine().getErr().println("quorate import: " + failure.getMessage());
+            err().println("quorate import: " + failure.getMessage());
         } finally {
-            spec.commandLine().getOut().flush();
-            spec.commandLine().getErr().flush();
+            out().flush();
+            err().flush();
             status.complete(outcome);
         }
         return outcome;
-    }
-
-    private void refuseIf(boolean isWrong, String why) {
-        if (isWrong) throw new CommandLine.ParameterException(spec.commandLine(), why);
     }
 
     private Server source() {
@@ -257,9 +234,8 @@ final class ImportCommand implements Callable<Integer> {
         Server source;
         try {
             source = Server.of(from).withLogin(fromUser, password);
-        } catch (IllegalArgumentException wrong) {
-            throw new CommandLine.ParameterException(
-                    spec.commandLine(), "Invalid value for option '--from': " + wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw wrong("Invalid value for option '--from': " + invalid.getMessage());
         }
         if (hasFilesOfSource()) return source.with(ClientTls.context(fromAuthorities, fromCertificate, fromKey, ""));
         return source.tls().isPresent() ? source.with(tls.read()) : source;

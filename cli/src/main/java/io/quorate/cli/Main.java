@@ -15,9 +15,7 @@ import picocli.CommandLine.ParseResult;
 @Command(
         name = "quorate",
         description = "A durable store that speaks the Redis protocol.",
-        mixinStandardHelpOptions = true,
         versionProvider = VersionCommand.Version.class,
-        synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
             "From a checkout also:",
@@ -26,10 +24,7 @@ import picocli.CommandLine.ParseResult;
             "  ./quorate install  client, connector and embedded node for Maven",
             "  ./quorate package  a tarball with its own runtime"
         })
-public final class Main implements Runnable {
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
-
+public final class Main extends CommandGroup {
     private Main() {}
 
     public static void main(String[] args) {
@@ -75,11 +70,6 @@ public final class Main implements Runnable {
         for (Subcommand each : Subcommand.values()) each.addTo(line);
         for (Extension each : ServiceLoader.load(Extension.class))
             each.commands().forEach(line::addSubcommand);
-    }
-
-    @Override
-    public void run() {
-        spec.commandLine().usage(spec.commandLine().getOut());
     }
 
     private static int refuse(ParameterException wrong, String[] args) {

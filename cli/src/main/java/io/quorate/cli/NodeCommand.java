@@ -8,14 +8,12 @@ import io.quorate.cli.terminal.CommandName;
 import io.quorate.cli.terminal.Consent;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.ConnectException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -26,24 +24,8 @@ import picocli.CommandLine.Parameters;
             "Adds, replaces, removes or maintains nodes of a running cluster. A command can be interrupted and repeated: the"
                     + " cluster continues the change by itself.",
             "Start a new node with --join and the addresses of the cluster. It has no data until one of these commands:"
-        },
-        mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "COMMAND",
-        subcommands = {
-            NodeCommand.Add.class,
-            NodeCommand.Replace.class,
-            NodeCommand.Remove.class,
-            NodeCommand.Maintenance.class
         })
-final class NodeCommand implements Runnable {
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
-
-    @Override
-    public void run() {
-        spec.commandLine().usage(spec.commandLine().getOut());
-    }
-
+final class NodeCommand extends CommandGroup {
     /// The options of all commands here, and the progress of a change.
     static final class Cluster {
         private static final long LOOK_MILLIS = 500;
@@ -54,7 +36,7 @@ final class NodeCommand implements Runnable {
         /// Looks without a lead that is handed over, after which the rest is taken to stay.
         private static final int IDLE_LOOKS_MAX = 30;
 
-        @CommandLine.Mixin
+        @Mixin
         private AskedNode node;
 
         @Option(names = "--no-wait", description = "Do not wait until the change is complete.")
@@ -71,14 +53,11 @@ final class NodeCommand implements Runnable {
 
         /// Sends a request, and prints its answer.
         private ClientPort request(PrintWriter out, String... request) throws IOException {
-            ClientPort asked = node.port();
-            try {
+            return node.ask(asked -> {
                 out.println(asked.ask(request));
-            } catch (ConnectException nobody) {
-                throw AskedNode.unreachable(asked.toString(), nobody);
-            }
-            out.flush();
-            return asked;
+                out.flush();
+                return asked;
+            });
         }
 
         /// Begins or ends the maintenance of a node, and waits until it has handed over what it can.
@@ -161,7 +140,7 @@ final class NodeCommand implements Runnable {
                         + " majority without it from their best surviving replica. Prints what may be lost.")
         private boolean isForced;
 
-        @CommandLine.Mixin
+        @Mixin
         private Consent consent;
 
         /// @param loss the protection that the cluster loses with the node
@@ -179,109 +158,59 @@ final class NodeCommand implements Runnable {
         }
     }
 
-    /// `quorate node add`.
     @Command(
             name = "add",
             description = "Gives a new node that has joined a share of the data: a cluster of N nodes grows to N + 1.",
             mixinStandardHelpOptions = true,
             sortOptions = false)
-    static final class Add implements Callable<Integer> {
-        @CommandLine.Spec
-        private CommandLine.Model.CommandSpec spec;
-
-        @CommandLine.Mixin
-        private Cluster cluster;
-
-        @Parameters(paramLabel = "NAME", description = "Name of the new node, as given by --name.")
-        private String name;
-
-        @Override
-        public Integer call() throws IOException, InterruptedException {
-            return cluster.carryOut(spec.commandLine().getOut(), Optional.empty(), "NODE", "ADD", name);
-        }
+    int add(
+            @Mixin Cluster cluster,
+            @Parameters(paramLabel = "NAME", description = "Name of the new node, as given by --name.") String name)
+            throws IOException, InterruptedException {
+        return cluster.carryOut(out(), Optional.empty(), "NODE", "ADD", name);
     }
 
-    /// `quorate node replace`.
     @Command(
             name = "replace",
             description =
                     "Puts a new node that has joined in the place of another one, which may be dead and is removed.",
             mixinStandardHelpOptions = true,
             sortOptions = false)
-    static final class Replace implements Callable<Integer> {
-        @CommandLine.Spec
-        private CommandLine.Model.CommandSpec spec;
-
-        @CommandLine.Mixin
-        private Cluster cluster;
-
-        @CommandLine.Mixin
-        private Removal removal;
-
-        @Parameters(index = "0", paramLabel = "OLD", description = "The node to remove.")
-        private String old;
-
-        @Parameters(index = "1", paramLabel = "NEW", description = "The node that replaces it.")
-        private String by;
-
-        @Override
-        public Integer call() throws IOException, InterruptedException {
-            // Without --force, the new node gets every replica of the old one.
-            if (removal.isForced) removal.requireConsent(old, Optional.empty());
-            return cluster.carryOut(
-                    spec.commandLine().getOut(), Optional.of(old), removal.request("NODE", "REPLACE", old, by));
-        }
+    int replace(
+            @Mixin Cluster cluster,
+            @Mixin Removal removal,
+            @Parameters(paramLabel = "OLD", description = "The node to remove.") String old,
+            @Parameters(paramLabel = "NEW", description = "The node that replaces it.") String by)
+            throws IOException, InterruptedException {
+        // Without --force, the new node gets every replica of the old one.
+        if (removal.isForced) removal.requireConsent(old, Optional.empty());
+        return cluster.carryOut(out(), Optional.of(old), removal.request("NODE", "REPLACE", old, by));
     }
 
-    /// `quorate node remove`.
     @Command(
             name = "remove",
             description = "Moves a node's replicas to the others, then removes the node for ever.",
             mixinStandardHelpOptions = true,
             sortOptions = false)
-    static final class Remove implements Callable<Integer> {
-        @CommandLine.Spec
-        private CommandLine.Model.CommandSpec spec;
-
-        @CommandLine.Mixin
-        private Cluster cluster;
-
-        @CommandLine.Mixin
-        private Removal removal;
-
-        @Parameters(paramLabel = "NAME", description = "The node to remove.")
-        private String name;
-
-        @Override
-        public Integer call() throws IOException, InterruptedException {
-            removal.requireConsent(name, cluster.report().flatMap(report -> report.lossWithout(name)));
-            return cluster.carryOut(
-                    spec.commandLine().getOut(), Optional.of(name), removal.request("NODE", "REMOVE", name));
-        }
+    int remove(
+            @Mixin Cluster cluster,
+            @Mixin Removal removal,
+            @Parameters(paramLabel = "NAME", description = "The node to remove.") String name)
+            throws IOException, InterruptedException {
+        removal.requireConsent(name, cluster.report().flatMap(report -> report.lossWithout(name)));
+        return cluster.carryOut(out(), Optional.of(name), removal.request("NODE", "REMOVE", name));
     }
 
-    /// `quorate node maintenance`.
     @Command(
             name = "maintenance",
             description = "Has a node hand its leads over, and keeps its replicas from being rebuilt while it is down.",
             mixinStandardHelpOptions = true,
             sortOptions = false)
-    static final class Maintenance implements Callable<Integer> {
-        @CommandLine.Spec
-        private CommandLine.Model.CommandSpec spec;
-
-        @CommandLine.Mixin
-        private Cluster cluster;
-
-        @Option(names = "--off", description = "End the maintenance.")
-        private boolean isOff;
-
-        @Parameters(paramLabel = "NAME", description = "The node.")
-        private String name;
-
-        @Override
-        public Integer call() throws IOException, InterruptedException {
-            return cluster.maintain(spec.commandLine().getOut(), name, !isOff);
-        }
+    int maintenance(
+            @Mixin Cluster cluster,
+            @Option(names = "--off", description = "End the maintenance.") boolean isOff,
+            @Parameters(paramLabel = "NAME", description = "The node.") String name)
+            throws IOException, InterruptedException {
+        return cluster.maintain(out(), name, !isOff);
     }
 }

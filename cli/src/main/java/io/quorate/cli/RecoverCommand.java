@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.cli.terminal.BaseCommand;
 import io.quorate.cli.terminal.CommandName;
 import io.quorate.cli.terminal.Consent;
 import io.quorate.storage.Survivor;
@@ -7,7 +8,6 @@ import io.quorate.storage.UnusableStoreException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,12 +20,8 @@ import picocli.CommandLine.Parameters;
             "Makes a stopped node the start of a new cluster, after most nodes of its cluster were lost for good.",
             "Prints what may be lost, voids all locks and raises their fencing tokens. It cannot be undone. After an"
                     + " interruption, run it again. The steps are in docs/operate/recovery.md."
-        },
-        mixinStandardHelpOptions = true)
-final class RecoverCommand implements Callable<Integer> {
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
-
+        })
+final class RecoverCommand extends BaseCommand {
     @Option(names = "--dry-run", description = "Only print what would happen, and what may be lost.")
     private boolean isDryRun;
 
@@ -37,7 +33,7 @@ final class RecoverCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws UnusableStoreException {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         OptionalLong cluster = Survivor.recover(data, lines -> {
             lines.forEach(out::println);
             out.flush();

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.cli.terminal.BaseCommand;
 import io.quorate.core.backup.Inventory;
 import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.server.backup.S3Restore;
@@ -12,8 +13,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -24,12 +23,8 @@ import picocli.CommandLine.Parameters;
             "Creates a data folder from a backup that the command BACKUP wrote. Everything is checked against its checksum.",
             "Then run: quorate start --data <data folder>.",
             "To spread a cluster's backup in S3 over new nodes instead, start each with --restore s3://bucket/path."
-        },
-        mixinStandardHelpOptions = true)
-final class RestoreCommand implements Callable<Integer> {
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
-
+        })
+final class RestoreCommand extends BaseCommand {
     @Parameters(index = "0", paramLabel = "<backup>", description = "The folder of the backup, or s3://bucket/path.")
     private String backup;
 
@@ -61,13 +56,13 @@ final class RestoreCommand implements Callable<Integer> {
     private S3Address address() {
         try {
             return S3Address.parse(backup);
-        } catch (IllegalArgumentException wrong) {
-            throw new CommandLine.ParameterException(spec.commandLine(), backup + " " + wrong.getMessage(), wrong);
+        } catch (IllegalArgumentException invalid) {
+            throw wrong(backup + " " + invalid.getMessage(), invalid);
         }
     }
 
     private void report(String keyCount, long bytes, Instant made, List<String> leftOut) {
-        var out = spec.commandLine().getOut();
+        var out = out();
         out.printf(Locale.ROOT, "restored %s keys, %,d bytes, of %s into %s%n", keyCount, bytes, made, data);
         for (String gap : leftOut) out.println("the backup is partial, it has left out " + gap);
     }

@@ -11,6 +11,7 @@ import io.quorate.cli.seeds.Replay;
 import io.quorate.cli.seeds.ScaleTable;
 import io.quorate.cli.seeds.Seed;
 import io.quorate.cli.seeds.Storm;
+import io.quorate.cli.terminal.BaseCommand;
 import io.quorate.core.rule.Rule;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -18,16 +19,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 
 /// `quorate sim`: runs the node's own code against simulated faults.
@@ -38,10 +36,8 @@ import picocli.CommandLine.TypeConversionException;
                     + " networks.",
             "One number, the seed, decides everything: the same seed runs the same way every time.",
             "Status 1 if a check failed; the command that replays the failure is printed."
-        },
-        mixinStandardHelpOptions = true,
-        sortOptions = false)
-final class SimCommand implements Callable<Integer> {
+        })
+final class SimCommand extends BaseCommand {
     /// The mode: exactly one of these options.
     static final class What {
         @Option(
@@ -125,9 +121,6 @@ final class SimCommand implements Callable<Integer> {
         }
     }
 
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
-
     @ArgGroup(multiplicity = "1")
     private What what = new What();
 
@@ -167,24 +160,20 @@ final class SimCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         if (without != null && what.seed == null && !what.explore) {
-            throw new ParameterException(spec.commandLine(), "--without: " + without + " (needs --seed or --explore)");
+            throw wrong("--without: " + without + " (needs --seed or --explore)");
         }
         if (firstSeed != null && what.seeds == null && what.storms == null) {
-            throw new ParameterException(
-                    spec.commandLine(), "--first-seed: " + firstSeed + " (needs --seeds or --storms)");
+            throw wrong("--first-seed: " + firstSeed + " (needs --seeds or --storms)");
         }
         Profile tried = what.explore ? Profile.LOG : profile;
         if (without != null && !tried.rules().contains(without)) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--without: " + without + " (must be a rule that the profile " + tried + " tests, such as "
-                            + tried.rules().getFirst() + ")");
+            throw wrong("--without: " + without + " (must be a rule that the profile " + tried + " tests, such as "
+                    + tried.rules().getFirst() + ")");
         }
         if (minutes != 0 && (!what.explore || minutes < 0)) {
-            throw new ParameterException(
-                    spec.commandLine(), "--minutes: " + minutes + " (needs --explore, and must be at least 1)");
+            throw wrong("--minutes: " + minutes + " (needs --explore, and must be at least 1)");
         }
         if (what.detector) {
             new DetectorTable(Progress.isTerminal(), out).run();
@@ -200,8 +189,7 @@ final class SimCommand implements Callable<Integer> {
         }
         if (what.failover != null) {
             if (what.failover < 1) {
-                throw new ParameterException(
-                        spec.commandLine(), "--failover: " + what.failover + " (must be at least 1)");
+                throw wrong("--failover: " + what.failover + " (must be at least 1)");
             }
             new FailoverTable(what.failover, Progress.isTerminal(), out).run();
             return 0;
@@ -223,15 +211,13 @@ final class SimCommand implements Callable<Integer> {
     }
 
     private boolean storm(Map<Profile, Integer> seedCounts, PrintWriter out) throws InterruptedException {
-        if (spec.commandLine().getParseResult().hasMatchedOption("--profile"))
-            throw new ParameterException(
-                    spec.commandLine(), "--profile: " + profile + " (--storms names its profiles)");
-        if (spec.findOption("--storms").stringValues().size() > 2 * seedCounts.size())
-            throw new ParameterException(spec.commandLine(), "--storms: a profile is named twice");
+        if (spec().commandLine().getParseResult().hasMatchedOption("--profile"))
+            throw wrong("--profile: " + profile + " (--storms names its profiles)");
+        if (spec().findOption("--storms").stringValues().size() > 2 * seedCounts.size())
+            throw wrong("--storms: a profile is named twice");
         seedCounts.forEach((each, count) -> {
             if (count < 1) {
-                throw new ParameterException(
-                        spec.commandLine(), "--storms: " + each + "=" + count + " (must be at least 1)");
+                throw wrong("--storms: " + each + "=" + count + " (must be at least 1)");
             }
         });
         boolean isGood = true;

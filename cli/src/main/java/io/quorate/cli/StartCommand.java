@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.cli.terminal.BaseCommand;
 import io.quorate.server.Node;
 import io.quorate.server.StartException;
 import io.quorate.server.config.BackupKeys;
@@ -14,12 +15,12 @@ import io.quorate.server.tls.Hangup;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /// `quorate start`: runs a node in the foreground until it is stopped.
@@ -28,92 +29,66 @@ import picocli.CommandLine.Option;
         description = {
             "Starts a node and stays in the foreground. SIGTERM, Ctrl-C or SHUTDOWN stop it cleanly, with status 0.",
             "Later settings override earlier ones: the defaults, --config, --set, then the other options."
-        },
-        mixinStandardHelpOptions = true,
-        sortOptions = false)
-final class StartCommand implements Callable<Integer> {
-    @Option(names = "--host", paramLabel = "H", description = "Address for clients (default: 127.0.0.1).")
-    private @Nullable String host;
+        })
+final class StartCommand extends BaseCommand {
+    /// An option that gives the setting of the same name.
+    private record Shortcut(Key<?> key, String label, String description) {
+        String option() {
+            return "--" + key.name();
+        }
+    }
 
-    @Option(
-            names = "--port",
-            paramLabel = "P",
-            description = "Port for clients (default: 6379; 0: any free port; -1: none).")
-    private @Nullable String port;
+    /// Below picocli's default of -1, so that the help lists the shortcuts first.
+    private static final int SHORTCUT_ORDER = -2;
 
-    @Option(
-            names = "--admin-port",
-            paramLabel = "P",
-            description =
-                    "HTTP port for the console, /metrics, /healthz, /readyz and /cluster (default: the port + 2000; -1: none).")
-    private @Nullable String adminPort;
-
-    @Option(names = "--name", paramLabel = "NAME", description = "Name of the node. Required in a cluster.")
-    private @Nullable String name;
-
-    @Option(
-            names = "--join",
-            paramLabel = "ADDRESS,...",
-            description =
-                    "The nodes of the cluster, this one included: addresses, with :PORT if the peer port differs.")
-    private @Nullable String join;
-
-    @Option(
-            names = "--expect",
-            paramLabel = "N",
-            description = "Number of nodes that form the cluster, if --join is one DNS name with all their addresses.")
-    private @Nullable String expect;
-
-    @Option(
-            names = "--partition",
-            paramLabel = "auto|hash|one",
-            description =
+    /// Those for TLS have the names that redis-server gives them.
+    private static final List<Shortcut> SHORTCUTS = List.of(
+            new Shortcut(Keys.HOST, "H", "Address for clients (default: 127.0.0.1)."),
+            new Shortcut(Keys.PORT, "P", "Port for clients (default: 6379; 0: any free port; -1: none)."),
+            new Shortcut(
+                    Keys.ADMIN_PORT,
+                    "P",
+                    "HTTP port for the console, /metrics, /healthz, /readyz and /cluster (default: the port + 2000; -1: none)."),
+            new Shortcut(Keys.NAME, "NAME", "Name of the node. Required in a cluster."),
+            new Shortcut(
+                    Keys.JOIN,
+                    "ADDRESS,...",
+                    "The nodes of the cluster, this one included: addresses, with :PORT if the peer port differs."),
+            new Shortcut(
+                    Keys.EXPECT,
+                    "N",
+                    "Number of nodes that form the cluster, if --join is one DNS name with all their addresses."),
+            new Shortcut(
+                    Keys.PARTITION,
+                    "auto|hash|one",
                     "When the nodes form a cluster: hash begins with 64 partitions, and one keeps a single partition"
-                            + " for ever (default: auto, one partition that splits when that pays).")
-    private @Nullable String partition;
-
-    @Option(
-            names = "--advertise",
-            paramLabel = "ADDRESS",
-            description = "Address at which others reach this node (default: its address in --join).")
-    private @Nullable String advertise;
-
-    @Option(
-            names = "--region",
-            paramLabel = "R",
-            description = "Region that the zone is in, such as eu (default: none).")
-    private @Nullable String region;
-
-    @Option(
-            names = "--zone",
-            paramLabel = "Z",
-            description = "Failure domain of the node, such as a rack (default: 'default').")
-    private @Nullable String zone;
-
-    @Option(
-            names = "--peer-port",
-            paramLabel = "P",
-            description = "Port for the other nodes (default: the port + 10000).")
-    private @Nullable String peerPort;
-
-    @Option(
-            names = "--direct-port",
-            paramLabel = "P",
-            description = "Port for cluster clients (default: the port + 1000; -1: none).")
-    private @Nullable String directPort;
-
-    @Mixin
-    private TlsPortOptions tls;
-
-    @Option(names = "--data", paramLabel = "DIR", description = "Folder for the data (default: ./data).")
-    private @Nullable String data;
-
-    @Option(
-            names = "--restore",
-            paramLabel = "S3",
-            description =
-                    "When the nodes form a cluster: begin with the backup at s3://bucket/path. Each node fetches its share.")
-    private @Nullable String restore;
+                            + " for ever (default: auto, one partition that splits when that pays)."),
+            new Shortcut(
+                    Keys.ADVERTISE,
+                    "ADDRESS",
+                    "Address at which others reach this node (default: its address in --join)."),
+            new Shortcut(Keys.REGION, "R", "Region that the zone is in, such as eu (default: none)."),
+            new Shortcut(Keys.ZONE, "Z", "Failure domain of the node, such as a rack (default: 'default')."),
+            new Shortcut(Keys.PEER_PORT, "P", "Port for the other nodes (default: the port + 10000)."),
+            new Shortcut(Keys.DIRECT_PORT, "P", "Port for cluster clients (default: the port + 1000; -1: none)."),
+            new Shortcut(TlsKeys.PORT, "P", "Port for clients with TLS (default: none; 0: any free port)."),
+            new Shortcut(
+                    TlsKeys.DIRECT_PORT,
+                    "P",
+                    "Port for cluster clients with TLS (default: the TLS port + 1000; -1: none)."),
+            new Shortcut(TlsKeys.ADMIN_PORT, "P", "Admin port with HTTPS (default: none; 0: the TLS port + 2000)."),
+            new Shortcut(
+                    TlsKeys.CERT_FILE, "FILE", "The node's certificate (PEM). SIGHUP reads the files of TLS again."),
+            new Shortcut(TlsKeys.KEY_FILE, "FILE", "The key of that certificate (PEM)."),
+            new Shortcut(TlsKeys.CA_CERT_FILE, "FILE", "Authorities of clients and other nodes (PEM)."),
+            new Shortcut(
+                    TlsKeys.AUTH_CLIENTS, "yes|no|optional", "Whether clients must show a certificate (default: yes)."),
+            new Shortcut(TlsKeys.PROTOCOLS, "VERSIONS", "TLSv1.2, TLSv1.3, or both (default: both)."),
+            new Shortcut(Keys.DATA, "DIR", "Folder for the data (default: ./data)."),
+            new Shortcut(
+                    BackupKeys.RESTORE,
+                    "S3",
+                    "When the nodes form a cluster: begin with the backup at s3://bucket/path. Each node fetches its share."));
 
     @Option(names = "--config", paramLabel = "FILE", description = "Settings file (HOCON).")
     private @Nullable Path file;
@@ -131,6 +106,20 @@ final class StartCommand implements Callable<Integer> {
 
     @Option(names = "--until-input-ends", hidden = true, description = "Stop when the standard input ends.")
     private boolean isUntilInputEnds;
+
+    /// The command with all its options.
+    static CommandSpec withShortcuts() {
+        CommandSpec start = CommandSpec.forAnnotatedObject(new StartCommand());
+        for (Shortcut each : SHORTCUTS) {
+            start.addOption(OptionSpec.builder(each.option())
+                    .type(String.class)
+                    .paramLabel(each.label())
+                    .description(each.description())
+                    .order(SHORTCUT_ORDER)
+                    .build());
+        }
+        return start;
+    }
 
     @Override
     public Integer call() throws StartException {
@@ -160,34 +149,14 @@ final class StartCommand implements Callable<Integer> {
         Runtime.getRuntime().halt(node.awaitEnd());
     }
 
-    private record Given(Key<?> key, @Nullable String value) {}
-
-    private List<Given> options() {
-        return List.of(
-                new Given(Keys.HOST, host),
-                new Given(Keys.PORT, port),
-                new Given(Keys.ADMIN_PORT, adminPort),
-                new Given(Keys.NAME, name),
-                new Given(Keys.JOIN, join),
-                new Given(Keys.EXPECT, expect),
-                new Given(Keys.PARTITION, partition),
-                new Given(Keys.ADVERTISE, advertise),
-                new Given(Keys.REGION, region),
-                new Given(Keys.ZONE, zone),
-                new Given(Keys.PEER_PORT, peerPort),
-                new Given(Keys.DIRECT_PORT, directPort),
-                new Given(Keys.DATA, data),
-                new Given(BackupKeys.RESTORE, restore));
-    }
-
     private Configuration configuration() {
         var configuration = Configuration.defaults();
         if (file != null) configuration = Sources.file(configuration, file);
         for (String setting : settings) configuration = Sources.set(configuration, setting);
-        for (Given given : options()) {
-            if (given.value() != null) configuration = configuration.with(given.key(), given.value());
+        for (Shortcut each : SHORTCUTS) {
+            String value = spec().findOption(each.option()).getValue();
+            if (value != null) configuration = configuration.with(each.key(), value);
         }
-        configuration = tls.addTo(configuration);
         if (unprotected) configuration = configuration.with(Keys.PROTECTED_MODE, false);
         return configuration.checked();
     }

@@ -5,10 +5,10 @@ import io.quorate.cli.status.ClientPort;
 import io.quorate.cli.status.ClusterReport;
 import io.quorate.cli.status.MoveReport;
 import io.quorate.cli.status.StatusReport;
+import io.quorate.cli.terminal.BaseCommand;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -18,14 +18,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "status",
         description =
-                "Shows a node's view of its cluster: members, leaders, epochs, lag of followers, suspected nodes.",
-        mixinStandardHelpOptions = true,
-        sortOptions = false)
-final class StatusCommand implements Callable<Integer> {
+                "Shows a node's view of its cluster: members, leaders, epochs, lag of followers, suspected nodes.")
+final class StatusCommand extends BaseCommand {
     private static final int ADMIN_PORT_DISTANCE = 2_000;
-
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
 
     @CommandLine.Mixin
     private AskedNode node;
@@ -44,7 +39,7 @@ final class StatusCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         var report = new StatusReport(ask());
-        var out = spec.commandLine().getOut();
+        var out = out();
         out.println(report.members());
         List<String> moves = MoveReport.ask(node.port());
         if (!moves.isEmpty()) out.println("\nmoves:\n" + String.join("\n", moves));

@@ -44,7 +44,7 @@ enum Subcommand {
     private Object newCommand() {
         return switch (this) {
             case DEV -> new DevCommand();
-            case START -> new StartCommand();
+            case START -> StartCommand.withShortcuts();
             case CERTS -> new CertsCommand();
             case STATUS -> new StatusCommand();
             case TABLES -> new TablesCommand();

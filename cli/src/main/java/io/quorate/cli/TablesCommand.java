@@ -1,10 +1,8 @@
 package io.quorate.cli;
 
-import io.quorate.cli.status.ClientPort;
 import io.quorate.cli.status.TableReport;
+import io.quorate.cli.terminal.BaseCommand;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -12,24 +10,14 @@ import picocli.CommandLine.Command;
 @Command(
         name = "tables",
         description = "Lists the tables of a node or its cluster, with their guarantees. TABLE EXPLAIN describes one in"
-                + " detail.",
-        mixinStandardHelpOptions = true,
-        sortOptions = false)
-final class TablesCommand implements Callable<Integer> {
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
-
+                + " detail.")
+final class TablesCommand extends BaseCommand {
     @CommandLine.Mixin
     private AskedNode node;
 
     @Override
     public Integer call() throws IOException {
-        ClientPort clients = node.port();
-        try {
-            spec.commandLine().getOut().println(new TableReport(clients.askForAll("TABLE", "LIST")));
-            return 0;
-        } catch (ConnectException nobody) {
-            throw AskedNode.unreachable(clients.toString(), nobody);
-        }
+        out().println(new TableReport(node.ask(port -> port.askForAll("TABLE", "LIST"))));
+        return 0;
     }
 }

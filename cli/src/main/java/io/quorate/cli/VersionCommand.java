@@ -1,25 +1,19 @@
 package io.quorate.cli;
 
+import io.quorate.cli.terminal.BaseCommand;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.server.config.Build;
 import java.util.Objects;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 
 /// `quorate version`: prints the versions, for bug reports.
-@Command(
-        name = "version",
-        description = "Prints Quorate's version, commit and feature level, and the Java runtime.",
-        mixinStandardHelpOptions = true)
-final class VersionCommand implements Runnable {
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
-
+@Command(name = "version", description = "Prints Quorate's version, commit and feature level, and the Java runtime.")
+final class VersionCommand extends BaseCommand {
     @Override
-    public void run() {
-        for (String line : new Version().getVersion())
-            spec.commandLine().getOut().println(line);
+    public Integer call() {
+        for (String line : new Version().getVersion()) out().println(line);
+        return 0;
     }
 
     /// The version in the jar's manifest, that of the Java runtime, and the program's commit and feature level.

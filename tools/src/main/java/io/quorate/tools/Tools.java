@@ -11,6 +11,6 @@ import java.util.List;
 public final class Tools implements Extension {
     @Override
     public List<Object> commands() {
-        return List.of(new ChaosCommand(), new PlanCommand(), new ScenarioCommand(), new VerifyCommand());
+        return List.of(new ChaosCommand(), new PlanCommand(), ScenarioCommand.withKnobs(), new VerifyCommand());
     }
 }

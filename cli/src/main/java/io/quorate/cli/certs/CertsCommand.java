@@ -1,5 +1,6 @@
 package io.quorate.cli.certs;
 
+import io.quorate.cli.terminal.BaseCommand;
 import io.quorate.cli.terminal.CommandName;
 import io.quorate.server.authority.Authority;
 import io.quorate.server.authority.Subject;
@@ -15,12 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /// `quorate certs`: makes a private authority and certificates for a cluster.
@@ -30,15 +28,10 @@ import picocli.CommandLine.Parameters;
             "Makes a private authority, certificates for nodes and clients, secrets, users, and a settings file for"
                     + " each node. Without arguments: for n1, n2 and n3 on this machine.",
             "In a folder with an authority it adds certificates, or renews them. It overwrites no key and no secret."
-        },
-        mixinStandardHelpOptions = true,
-        sortOptions = false)
-public final class CertsCommand implements Callable<Integer> {
+        })
+public final class CertsCommand extends BaseCommand {
     private static final List<String> USUAL_NODES = List.of("n1", "n2", "n3");
     private static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,63}";
-
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
 
     @Parameters(
             paramLabel = "NODE[=HOST,...]",
@@ -73,7 +66,7 @@ public final class CertsCommand implements Callable<Integer> {
             throw new IOException(path + " has no authority to renew with (name its folder by --dir)");
         List<Subject> subjects = isRenewal ? renewed(folder) : added(folder, isNew);
         Authority authority = folder.authority();
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         if (isNew) tell(out, folder.certificate(CertsFolder.AUTHORITY), "the authority; keep ca.key off the nodes");
         for (Subject subject : subjects) {
             tell(out, folder.certificate(subject.name()), about(subject, folder.certify(authority, subject, life)));
@@ -158,10 +151,6 @@ public final class CertsCommand implements Callable<Integer> {
         Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         for (Subject each : subjects)
             if (!names.add(each.name())) throw wrong("name '" + each.name() + "' is used twice");
-    }
-
-    private ParameterException wrong(String why) {
-        return new ParameterException(spec.commandLine(), why);
     }
 
     // ---- The other files, and the output ----

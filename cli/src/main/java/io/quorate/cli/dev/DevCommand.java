@@ -1,5 +1,6 @@
 package io.quorate.cli.dev;
 
+import io.quorate.cli.terminal.BaseCommand;
 import io.quorate.cli.terminal.CommandName;
 import io.quorate.cli.terminal.Consent;
 import io.quorate.core.table.Division;
@@ -12,13 +13,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
@@ -28,13 +27,8 @@ import picocli.CommandLine.ScopeType;
         description = {
             "Starts a cluster on this machine and stays in the foreground; Ctrl-C stops all nodes.",
             "Use the commands in a second terminal, while the cluster runs."
-        },
-        mixinStandardHelpOptions = true,
-        sortOptions = false)
-public final class DevCommand implements Callable<Integer> {
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
-
+        })
+public final class DevCommand extends BaseCommand {
     @Option(
             names = "--nodes",
             paramLabel = "N",
@@ -106,7 +100,7 @@ public final class DevCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         refuseWrongNumbers();
         Spacing spacing = spacing();
-        var out = spec.commandLine().getOut();
+        var out = out();
         RunFolder run = RunFolder.create();
         var ending = new Ending(run);
         Runtime.getRuntime().addShutdownHook(new Thread(ending::byHook, "stop"));
@@ -147,7 +141,7 @@ public final class DevCommand implements Callable<Integer> {
 
     private void refuseBeyond(String option, @Nullable Integer given, int max) {
         if (given == null || given >= 1 && given <= max) return;
-        throw new ParameterException(spec.commandLine(), option + ": " + given + " (must be 1 to " + max + ")");
+        throw wrong(option + ": " + given + " (must be 1 to " + max + ")");
     }
 
     private Spacing spacing() {
@@ -155,16 +149,16 @@ public final class DevCommand implements Callable<Integer> {
             if (nodes != null && nodes < regions.size())
                 throw new IllegalArgumentException("--nodes: " + nodes + " (must be at least one for each region)");
             return new Spacing(regions, Spacing.millisOf(distance));
-        } catch (IllegalArgumentException wrong) {
-            throw new ParameterException(spec.commandLine(), String.valueOf(wrong.getMessage()), wrong);
+        } catch (IllegalArgumentException invalid) {
+            throw wrong(String.valueOf(invalid.getMessage()), invalid);
         }
     }
 
     private Optional<Division> division() {
         try {
             return Optional.ofNullable(partition).map(TableOptions::division);
-        } catch (IllegalArgumentException wrong) {
-            throw new ParameterException(spec.commandLine(), "--" + wrong.getMessage(), wrong);
+        } catch (IllegalArgumentException invalid) {
+            throw wrong("--" + invalid.getMessage(), invalid);
         }
     }
 
@@ -236,7 +230,7 @@ public final class DevCommand implements Callable<Integer> {
             String cluster = "the cluster in " + Control.ask(run.control(), List.of("folder"));
             // A killed node keeps its data, so a script needs no consent.
             if (Consent.canAsk()) consent.require("This is " + cluster, "Kill " + String.join(", ", names));
-            else spec.commandLine().getErr().println("of " + cluster + ":");
+            else err().println("of " + cluster + ":");
         }
         return say("kill", names);
     }
@@ -353,7 +347,7 @@ public final class DevCommand implements Callable<Integer> {
                     + " clients noticed.",
             mixinStandardHelpOptions = true)
     int roll() throws IOException, InterruptedException {
-        return new RollingRestart(running().control(), spec.commandLine().getOut()).run() ? 0 : 1;
+        return new RollingRestart(running().control(), out()).run() ? 0 : 1;
     }
 
     @Command(
@@ -367,7 +361,7 @@ public final class DevCommand implements Callable<Integer> {
     private int say(String word, List<String> names) throws IOException {
         List<String> words = new ArrayList<>(List.of(word));
         words.addAll(names);
-        spec.commandLine().getOut().println(Control.ask(running().control(), words));
+        out().println(Control.ask(running().control(), words));
         return 0;
     }
 

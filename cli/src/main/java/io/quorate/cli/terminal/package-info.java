@@ -1,5 +1,5 @@
 /// The user's terminal: [Consent] before actions that cannot be undone, the [CommandName] that works in the
-/// user's folder, and the [StandardOutput].
+/// user's folder, and the [StandardOutput]. Commands extend [BaseCommand].
 ///
 /// May use nothing of Quorate. Used by the commands.
 @NullMarked

@@ -1,5 +1,6 @@
 package io.quorate.tools.chaos;
 
+import io.quorate.cli.terminal.BaseCommand;
 import io.quorate.server.process.WorkFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,12 +8,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /// `quorate chaos`: tests a cluster of real processes with every available fault.
 @Command(
@@ -22,15 +20,10 @@ import picocli.CommandLine.ParameterException;
                     + " clients work. All replies are checked. As root it also simulates losses of power and network"
                     + " faults.",
             "Status 0 if all checks passed."
-        },
-        mixinStandardHelpOptions = true,
-        sortOptions = false)
-public final class ChaosCommand implements Callable<Integer> {
+        })
+public final class ChaosCommand extends BaseCommand {
     private static final int MINUTES_MAX = 10_000;
     private static final int DATA_MEGABYTES_MAX = 100_000;
-
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
 
     @Option(names = "--minutes", paramLabel = "M", description = "Duration (default: 5).")
     private int minutes = 5;
@@ -57,15 +50,13 @@ public final class ChaosCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (minutes < 1 || minutes > MINUTES_MAX) {
-            throw new ParameterException(
-                    spec.commandLine(), "--minutes: " + minutes + " (must be 1 to " + MINUTES_MAX + ")");
+            throw wrong("--minutes: " + minutes + " (must be 1 to " + MINUTES_MAX + ")");
         }
         if (dataMegabytes != null && (!isRealSize || dataMegabytes < 1 || dataMegabytes > DATA_MEGABYTES_MAX)) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw wrong(
                     "--data-mib: " + dataMegabytes + " (must be 1 to " + DATA_MEGABYTES_MAX + ", with --real-size)");
         }
-        var out = spec.commandLine().getOut();
+        var out = out();
         long drawn = seed == null ? System.nanoTime() : seed;
         Path folder = Files.createTempDirectory("quorate-chaos-");
         out.println("seed " + drawn + "; the nodes' output is in " + folder);

@@ -1,21 +1,17 @@
 package io.quorate.tools.plan;
 
-import picocli.CommandLine;
+import io.quorate.cli.terminal.BaseCommand;
 import picocli.CommandLine.Command;
 
 /// `quorate plan`.
 @Command(
         name = "plan",
         description = "Forecasts growth, losses, availability and size of a cluster.",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {GrowCommand.class, LoseCommand.class, YearCommand.class, SizeCommand.class})
-public final class PlanCommand implements Runnable {
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
-
+public final class PlanCommand extends BaseCommand {
     @Override
-    public void run() {
-        throw new CommandLine.ParameterException(spec.commandLine(), "name grow, lose, year or size");
+    public Integer call() {
+        throw wrong("name grow, lose, year or size");
     }
 }

@@ -1,18 +1,13 @@
 package io.quorate.tools.report;
 
+import io.quorate.cli.terminal.BaseCommand;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /// A command with the option `--json`. An [IllegalArgumentException] stands for invalid arguments.
-@Command(mixinStandardHelpOptions = true, sortOptions = false, usageHelpWidth = 110)
-public abstract class ReportCommand implements Callable<Integer> {
-    @CommandLine.Spec
-    private CommandLine.Model.CommandSpec spec;
-
+@Command(usageHelpWidth = 110)
+public abstract class ReportCommand extends BaseCommand {
     @Option(names = "--json", order = 1, description = "Print one JSON object.")
     private boolean isJson;
 
@@ -23,21 +18,13 @@ public abstract class ReportCommand implements Callable<Integer> {
     public final Integer call() throws IOException, InterruptedException {
         try {
             return run();
-        } catch (IllegalArgumentException wrong) {
-            throw new CommandLine.ParameterException(spec.commandLine(), wrong.getMessage(), wrong);
+        } catch (IllegalArgumentException invalid) {
+            throw wrong(String.valueOf(invalid.getMessage()), invalid);
         }
     }
 
     protected final boolean isJson() {
         return isJson;
-    }
-
-    protected final PrintWriter out() {
-        return spec.commandLine().getOut();
-    }
-
-    protected final PrintWriter err() {
-        return spec.commandLine().getErr();
     }
 
     protected final void print(Report report) {

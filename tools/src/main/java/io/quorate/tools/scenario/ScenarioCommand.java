@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -27,55 +28,27 @@ public final class ScenarioCommand extends ReportCommand {
 
     @Option(
             names = "--seed",
+            order = -3,
             paramLabel = "N",
             description = "Draws all delays; the same seed gives the same run (default: 1).")
     private @Nullable Long seed;
 
-    private final Map<Knob, String> given = new EnumMap<>(Knob.class);
-
-    @Option(names = "--requests", paramLabel = "N", description = "Number of requests, or of rounds.")
-    void requests(String value) {
-        given.put(Knob.REQUESTS, value);
-    }
-
-    @Option(names = "--delay", paramLabel = "TIME", description = "Delay of each message to or from the slow node.")
-    void delay(String value) {
-        given.put(Knob.DELAY, value);
-    }
-
-    @Option(names = "--distance", paramLabel = "TIME", description = "Round trip between two regions.")
-    void distance(String value) {
-        given.put(Knob.DISTANCE, value);
-    }
-
-    @Option(names = "--clock-error", paramLabel = "TIME", description = "Lead of the fast clock.")
-    void clockError(String value) {
-        given.put(Knob.CLOCK_ERROR, value);
-    }
-
-    @Option(names = "--pause", paramLabel = "TIME", description = "Time for which a client or a node stands still.")
-    void pause(String value) {
-        given.put(Knob.PAUSE, value);
-    }
-
-    @Option(names = "--outage", paramLabel = "TIME", description = "Length of the network partition.")
-    void outage(String value) {
-        given.put(Knob.OUTAGE, value);
-    }
-
-    @Option(names = "--salt", paramLabel = "N", description = "Parts of the hot counter.")
-    void salt(String value) {
-        given.put(Knob.SALT, value);
-    }
-
-    @Option(names = "--surge", paramLabel = "N", description = "Load of the surge, as a multiple of the capacity.")
-    void surge(String value) {
-        given.put(Knob.SURGE, value);
+    /// The command with an option for each knob. In the help they follow `--seed`.
+    public static CommandSpec withKnobs() {
+        CommandSpec scenario = CommandSpec.forAnnotatedObject(new ScenarioCommand());
+        for (Knob knob : Knob.values())
+            scenario.addOption(knob.declaration().order(-2).build());
+        return scenario;
     }
 
     @Override
     protected int run() {
-        if (name.equals("list")) return list();
+        Map<Knob, String> given = new EnumMap<>(Knob.class);
+        for (Knob knob : Knob.values()) {
+            String text = spec().findOption(knob.option()).getValue();
+            if (text != null) given.put(knob, text);
+        }
+        if (name.equals("list")) return list(given);
         List<Scenario> chosen = Scenario.ALL.stream()
                 .filter(each -> name.equals("all") || each.name().equals(name))
                 .toList();
@@ -116,7 +89,7 @@ public final class ScenarioCommand extends ReportCommand {
         return failedCount == 0 ? 0 : 1;
     }
 
-    private int list() {
+    private int list(Map<Knob, String> given) {
         if (seed != null || !given.isEmpty())
             throw new IllegalArgumentException("list runs nothing, and takes only --json");
         var report = new Report();
