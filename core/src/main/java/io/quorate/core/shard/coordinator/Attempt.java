@@ -316,7 +316,7 @@ final class Attempt {
         int bestRank = -1;
         for (int number : written) {
             Part part = Objects.requireNonNull(parts.get(number));
-            boolean isHere = part.leader.shard().equals(id.node());
+            boolean isHere = part.leader.shard().node().equals(id.node());
             int rank = 2 * attempts.shard.partitions().replicaCount(number) + (isHere ? 1 : 0);
             if (rank > bestRank) best = part;
             bestRank = Math.max(bestRank, rank);
