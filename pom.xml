@@ -72,8 +72,9 @@
     <errorprone.version>2.54.0</errorprone.version>
     <!-- Changes to Error Prone's default checks. Some are off: the text that it takes for HTML is Markdown; the
          one-line comment of a record or method may begin with @return; records with arrays are never compared;
-         a TreeMap in a signature states that the entries are ordered. -->
-    <errorprone.checks>-Xep:MissingSummary:OFF -Xep:EscapedEntity:OFF -Xep:UnescapedEntity:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:ArrayRecordComponent:OFF -Xep:OperatorPrecedence:OFF -Xep:NonApiType:OFF</errorprone.checks>
+         a TreeMap in a signature states that the entries are ordered; a method may return List.of() early,
+         since callers do not change results. -->
+    <errorprone.checks>-Xep:MissingSummary:OFF -Xep:EscapedEntity:OFF -Xep:UnescapedEntity:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:ArrayRecordComponent:OFF -Xep:OperatorPrecedence:OFF -Xep:NonApiType:OFF -Xep:MixedMutabilityReturnType:OFF</errorprone.checks>
     <!-- Fields that picocli fills by injection. Its @Option fields are not among them: an option that is not
          given is null, so such a field needs an initial value or @Nullable. -->
     <nullaway.filled.fields>picocli.CommandLine.Mixin,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec</nullaway.filled.fields>

@@ -46,6 +46,7 @@ public final class NativeBlocks implements CacheBlocks, AutoCloseable {
     }
 
     @Override
+    @SuppressWarnings("MustBeClosedChecker") // giveBack closes the arena
     public ByteBuffer take(int bytes) {
         Arena arena = Arena.ofShared();
         MemorySegment memory = hasMappings ? Mappings.map(bytes, arena) : arena.allocate(bytes, Long.BYTES);

@@ -70,7 +70,7 @@ final class Sandbox {
         return call.result(Run.of(call.lua()).host.clockSeconds());
     }
 
-    /// `pcall` as Redis has it: the error of a command is caught as its text, and any other table is followed by its
+    /// `pcall()` as Redis has it: the error of a command is caught as its text, and any other table is followed by its
     /// field `err`.
     private static int protectedCall(Call call) {
         Lua lua = call.lua();

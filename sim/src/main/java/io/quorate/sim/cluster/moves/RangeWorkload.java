@@ -134,7 +134,10 @@ public final class RangeWorkload implements ClusterWorkload {
                     }
                     for (int i = 0; i < items.size(); i += 2) {
                         String key = Replies.toString(items.get(i));
-                        boolean isNext = keys.isEmpty() || (isDescending ? -1 : 1) * key.compareTo(keys.getLast()) > 0;
+                        boolean isNext = keys.isEmpty()
+                                || (isDescending
+                                        ? key.compareTo(keys.getLast()) < 0
+                                        : key.compareTo(keys.getLast()) > 0);
                         if (!isNext || !key.equals(Replies.toString(items.get(i + 1))))
                             run.violate("RANGE answers " + Replies.toString(replies.getFirst()) + " behind " + keys);
                         keys.add(key);
