@@ -25,6 +25,7 @@ import java.util.Map;
 
 /// Hashes, sets, lists, sorted sets and bits through Lettuce, as in applications. The results are the same on a
 /// Redis.
+@SuppressWarnings("deprecation") // applications still send ZREVRANGE and ZRANGEBYSCORE
 final class LettuceCollections {
     private final RedisClusterCommands<String, String> redis;
     private final String key;

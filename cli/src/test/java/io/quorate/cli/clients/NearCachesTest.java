@@ -31,6 +31,7 @@ import redis.clients.jedis.csc.CacheConfig;
 /// The near caches that Jedis and Lettuce bring along.
 @Tag("slow")
 @Isolated("beside other tests a node may stand still for so long that it is replaced")
+@SuppressWarnings("deprecation") // applications still use the near cache of Lettuce
 class NearCachesTest {
     private static final int KEYS = 50;
     private static final Duration PATIENCE = Duration.ofSeconds(10);

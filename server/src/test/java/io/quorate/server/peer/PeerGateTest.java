@@ -70,7 +70,7 @@ class PeerGateTest {
         return end(node, written, false);
     }
 
-    /// @param users lines without the word `user`, separated by semicolons
+    /// @param users lines without their first word, separated by semicolons
     private static JoinRule rule(String users, boolean isCurrent) {
         byte[] text = ("user " + users.replace("; ", "\nuser ")).getBytes(UTF_8);
         return new JoinRule(Accounts.of(UserFile.parse("test", text)), isCurrent);
