@@ -167,6 +167,7 @@ final class ShardHost implements Figures {
                 loop, storage.folder(), () -> configuration().get(Keys.DISK_ALARM_FREE_BYTES), users::forBackup);
         checkpoints = new StoreCheckpoints(facts.startedMillis());
         clients = new Clients(all.clients, number, configuration, users, facts.guard(), new Traffic(), this::bug);
+        clients.exchange().boundUnderWay(MemoryPlan.ofThisProcess().publishedBytesMax() / shardCount);
         services = new NodeServices(
                 new ServiceHost(users), interpreter, libraries, clients.exchange(), clients.tracking());
         clients.pause().letThrough(new ScriptPromises(services.scriptCache(), () -> libraries)::isWithoutWrites);

@@ -33,6 +33,12 @@ public final class Exchange {
     private @Nullable KeyEvents keyEvents;
     private final EventSetting setting = new EventSetting(this::settingChanged);
     private @Nullable Neighbours neighbours;
+    private long underWayBytesMax = Long.MAX_VALUE;
+
+    /// Bounds the messages on their way to all other shards together. Called before [#join].
+    public void boundUnderWay(long bytes) {
+        underWayBytesMax = bytes;
+    }
 
     /// Joins the exchanges of the other nodes of a cluster.
     ///
@@ -47,7 +53,16 @@ public final class Exchange {
             NodeWatch watch,
             Function<PeerService, PeerChannel> carriage) {
         neighbours = new Neighbours(
-                self, shard, env, others, watch, carriage, subscriptions, this::publish, this::applyLetters);
+                self,
+                shard,
+                env,
+                others,
+                watch,
+                carriage,
+                subscriptions,
+                underWayBytesMax,
+                this::publish,
+                this::applyLetters);
         settingChanged();
     }
 

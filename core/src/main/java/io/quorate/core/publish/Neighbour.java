@@ -77,14 +77,16 @@ final class Neighbour {
 
     /// Makes room for a message.
     ///
+    /// @param roomBytes the most that may be on its way, unless it is one message
+    /// @param isBeside true for a shard of this node: what it has not taken is still on this heap, however old
     /// @return its position; 0 if there is no room, which leaves a gap
-    long send(long bytes, long nowNanos) {
+    long send(long bytes, long roomBytes, boolean isBeside, long nowNanos) {
         if (sent == taken) takenNanos = nowNanos;
-        if (nowNanos - takenNanos > LOST_NANOS) {
+        if (!isBeside && nowNanos - takenNanos > LOST_NANOS) {
             taken = sent;
             takenNanos = nowNanos;
         }
-        if (sent > taken && sent + bytes - taken > UNDER_WAY_BYTES_MAX) {
+        if (sent > taken && sent + bytes - taken > Math.min(roomBytes, UNDER_WAY_BYTES_MAX)) {
             skip(nowNanos);
             return 0;
         }
@@ -210,6 +212,7 @@ final class Neighbour {
             if (each.count() == 0) its.remove(each.topic());
             else its.put(each.topic(), each.count());
         }
+        counts.replaceAll((_, its) -> its.isEmpty() ? new LinkedHashMap<>() : its); // a map never shrinks
         return true;
     }
 
@@ -249,7 +252,7 @@ final class Neighbour {
 
     void forgetSubscriptions() {
         reported = 0;
-        counts.values().forEach(Map::clear);
+        counts.replaceAll((_, _) -> new LinkedHashMap<>());
     }
 
     Map<Topic, Long> of(Kind kind) {

@@ -64,6 +64,10 @@ final class Neighbours implements PeerService {
     private final NodeWatch watch;
     private final Subscriptions subscriptions;
     private final Own own;
+    /// Most bytes of messages on their way to all shards together.
+    private final long underWayBytesMax;
+    /// The part of that for each shard, as of the last tick.
+    private long roomBytes;
     /// Runs when other nodes wish for other events than before.
     private final Runnable wished;
     /// The events that this node wishes for: letters of `notify-keyspace-events` in its configuration.
@@ -106,6 +110,7 @@ final class Neighbours implements PeerService {
             NodeWatch watch,
             Function<PeerService, PeerChannel> carriage,
             Subscriptions subscriptions,
+            long underWayBytesMax,
             Own own,
             Runnable wished) {
         this.self = self;
@@ -114,6 +119,8 @@ final class Neighbours implements PeerService {
         this.others = others;
         this.watch = watch;
         this.subscriptions = subscriptions;
+        this.underWayBytesMax = underWayBytesMax;
+        this.roomBytes = underWayBytesMax;
         this.own = own;
         this.wished = wished;
         this.carriage = carriage.apply(this);
@@ -173,7 +180,7 @@ final class Neighbours implements PeerService {
         Neighbour its = of(to);
         long now = env.monotonicNanos();
         if (its.ageNanos(now) > QUIET_NANOS) sayPosition(to);
-        long position = its.send(PublishMessage.Published.bytes(channel, payload), now);
+        long position = its.send(PublishMessage.Published.bytes(channel, payload), roomBytes, to.isBeside(shard), now);
         if (position > 0) {
             say(to, new PublishMessage.Published(self.start(), position, isOfYourClient, kind, channel, payload));
             if (isOfYourClient) its.gaveBack(now);
@@ -454,6 +461,8 @@ final class Neighbours implements PeerService {
         env.scheduleTick(TICK_NANOS, this::tick);
         Collection<ShardId> all = others.get();
         long now = env.monotonicNanos();
+        roomBytes = underWayBytesMax
+                / Math.max(1, all.stream().filter(this::isReceiver).count());
         watchProcesses(now);
         watchSilence(now);
         boolean isLost = false;

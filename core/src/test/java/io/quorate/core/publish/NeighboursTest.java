@@ -320,6 +320,29 @@ class NeighboursTest {
     }
 
     @Test
+    void aSmallNodeKeepsFewerMessagesOnTheirWay() {
+        var a = new Exchange();
+        a.boundUnderWay(3 << 20);
+        join(a, A, B, 1);
+        List<Reply> inbox = new ArrayList<>();
+        Subscriber first = subscriber(join(B, A, 1), inbox);
+        for (int i = 0; i < 8; i++) a.publish(Kind.CHANNEL, CHANNEL, new byte[1 << 20]);
+        time.run(2);
+        assertThat(inbox).hasSize(2);
+        assertThat(first.isSubscribed()).isFalse();
+    }
+
+    @Test
+    void messagesForAShardOfTheSameNodeCountUntilItTakesThem() {
+        var beside = new Neighbour(0);
+        var apart = new Neighbour(0);
+        beside.send(100, 100, true, 0);
+        apart.send(100, 100, false, 0);
+        assertThat(beside.send(100, 100, true, 2_000_000_000)).isZero();
+        assertThat(apart.send(100, 100, false, 2_000_000_000)).isEqualTo(200);
+    }
+
+    @Test
     void frontEndsDoNotCountInTheMajorityThatKeepsNewSubscribers() {
         assertThat(keepsNewSubscriber(List.of(4, 5, 6, 7))).isTrue();
         assertThat(keepsNewSubscriber(List.of(3, 4, 5, 6, 7))).isTrue();

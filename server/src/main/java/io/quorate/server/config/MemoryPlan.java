@@ -276,6 +276,11 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
         return Math.min(writeBytesMax(), Math.max(heapBytes / CLUSTER_WRITE_SHARE, valueBytesMax + MIB));
     }
 
+    /// Maximum size of the published messages on their way to other shards and nodes.
+    public long publishedBytesMax() {
+        return heapBytes / 6;
+    }
+
     /// Maximum size of all libraries in a cluster. While they are replaced, about ten copies exist: in the request, the
     /// log, the old and the new metadata, and on their way into the store and the file.
     public long libraryBytesMax() {
