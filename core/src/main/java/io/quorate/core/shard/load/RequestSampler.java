@@ -36,6 +36,9 @@ public final class RequestSampler {
 
     private static final int NAMES_MAX = 24;
 
+    /// The first write of a pair is kept after its reply, when no limit on clients counts it any more.
+    private static final int LEADING_BYTES_MAX = 64 << 10;
+
     /// Bounds the stride while no controller takes the samples.
     private static final int STRIDE_MAX = 1 << 16;
 
@@ -129,7 +132,13 @@ public final class RequestSampler {
             used.addDeclared(List.of(before.invocation(), request.invocation()));
             add(used, request, partitions.several(request.target()));
         }
-        if (pairs.isDue()) leading = request;
+        if (pairs.isDue() && isSmall(request)) leading = request;
+    }
+
+    private static boolean isSmall(Request request) {
+        long bytes = 0;
+        for (byte[] argument : request.arguments()) bytes += argument.length + 16;
+        return bytes <= LEADING_BYTES_MAX;
     }
 
     /// Learns of an attempt of a transaction over partitions.
