@@ -52,6 +52,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Carries out requests for tables without leaders, on this node's copy and with the help of the other replicas.
 public final class LeaderlessRequests {
@@ -283,7 +284,7 @@ public final class LeaderlessRequests {
             room.begin(
                     copy.partition(),
                     ReadRoom.bytesOf(from, to, rowsMax),
-                    over -> copy.replica().read(from, to, rowsMax, wanted, noting(answer, over)),
+                    over -> copy.replica().read(from, to, rowsMax, wanted, noting(answer, over::with)),
                     answer::refused);
         }
 
@@ -292,35 +293,35 @@ public final class LeaderlessRequests {
             room.begin(
                     copy.partition(),
                     ReadRoom.bytesOf(rows),
-                    over -> copy.replica().read(rows, wanted, noting(answer, over)),
+                    over -> copy.replica().read(rows, wanted, noting(answer, over::with)),
                     answer::refused);
         }
 
         @Override
         public <T> void write(Copy.Step<T> step, int wanted, Answer<T> answer) {
-            copy.replica().write(step, wanted, noting(answer, () -> {}));
+            copy.replica().write(step, wanted, noting(answer, _ -> {}));
         }
 
         @Override
         public <T> void change(SortedSet<RowKey> rows, Copy.Step<T> step, int wanted, Answer<T> answer) {
-            copy.replica().change(rows, step, wanted, noting(answer, () -> {}));
+            copy.replica().change(rows, step, wanted, noting(answer, _ -> {}));
         }
 
-        /// @param over runs before any outcome
-        private <T> Answer<T> noting(Answer<T> answer, Runnable over) {
+        /// @param over runs before any outcome, with the result if there is one
+        private <T> Answer<T> noting(Answer<T> answer, Consumer<@Nullable T> over) {
             return new Answer<T>() {
                 @Override
                 public void done(T result, SortedSet<NodeId> answered) {
-                    note(answered, () -> answer.done(result, answered));
+                    note(result, answered, () -> answer.done(result, answered));
                 }
 
                 @Override
                 public void differs(T result, SortedMap<RowKey, Cell> had, SortedSet<NodeId> answered) {
-                    note(answered, () -> answer.differs(result, had, answered));
+                    note(result, answered, () -> answer.differs(result, had, answered));
                 }
 
-                private void note(SortedSet<NodeId> answered, Runnable next) {
-                    over.run();
+                private void note(T result, SortedSet<NodeId> answered, Runnable next) {
+                    over.accept(result);
                     replicas.addAll(answered);
                     try {
                         next.run();
@@ -331,13 +332,13 @@ public final class LeaderlessRequests {
 
                 @Override
                 public void uncertain(String why) {
-                    over.run();
+                    over.accept(null);
                     answer.uncertain(why);
                 }
 
                 @Override
                 public void refused(String why) {
-                    over.run();
+                    over.accept(null);
                     answer.refused(why);
                 }
             };
