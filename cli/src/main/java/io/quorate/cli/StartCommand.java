@@ -41,7 +41,7 @@ final class StartCommand extends BaseCommand {
     /// Below picocli's default of -1, so that the help lists the shortcuts first.
     private static final int SHORTCUT_ORDER = -2;
 
-    /// Those for TLS have the names that redis-server gives them.
+    /// The options for TLS have the names that redis-server gives them.
     private static final List<Shortcut> SHORTCUTS = List.of(
             new Shortcut(Keys.HOST, "H", "Address for clients (default: 127.0.0.1)."),
             new Shortcut(Keys.PORT, "P", "Port for clients (default: 6379; 0: any free port; -1: none)."),

@@ -24,7 +24,7 @@ class HelloTest {
         assertThat(PeerRefusal.decode(REFUSAL)).isEqualTo(new PeerRefusal(PeerRefusal.Reason.SAME_NAME, "n1 and n2"));
     }
 
-    /// Its node is refused for its feature level, which must be read for that.
+    /// The hello must be readable, so that its node can be refused for its feature level.
     @Test
     void theMessageOfAnOldProgramEndsWithTheIntroduction() {
         Hello hello = Hello.decode(Arrays.copyOf(HELLO, HELLO.length - 2));

@@ -42,7 +42,7 @@ final class ReadRoom {
     private final ReplyMemory memory;
     private int underWayCount;
 
-    /// What a read of rows that are not in memory reserves. It follows what such reads have found.
+    /// Bytes reserved for a read of rows that are not in memory, estimated from the last such reads.
     private long guessedBytes;
 
     ReadRoom(ReplyMemory memory) {

@@ -308,7 +308,7 @@ class OrderStoryTest {
         List<StoryClient> others = Stream.generate(() -> new StoryClient(story, client.process, client.shard))
                 .limit(otherCount)
                 .toList();
-        // These may write, and so wait for each other. If they did write, they would soon wait for the log instead.
+        // Scripts may write, so each waits for the one before. Real writes would soon wait for the log instead.
         for (StoryClient other : others)
             List.of(each(1000, i -> "EVAL " + script("GET K1") + " 1 other" + i))
                     .forEach(other::send);
