@@ -2,13 +2,14 @@ package io.quorate.core.runtime;
 
 import io.quorate.core.node.Node;
 import io.quorate.core.node.host.FullDisks;
+import io.quorate.core.node.host.Replicas;
 import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.ReplicaDisks;
 import io.quorate.core.shard.replicated.ReplicatedPartition;
 import io.quorate.core.table.Ack;
 
 /// Connects a shard's request path with the cluster's [FullDisks].
-record ClusterDisks(FullDisks disks) implements ReplicaDisks {
+record ClusterDisks(FullDisks disks, Replicas replicas) implements ReplicaDisks {
     static void join(Node node, Backpressure backpressure) {
         FullDisks disks = node.replicas().disks();
         disks.follow(
@@ -17,7 +18,7 @@ record ClusterDisks(FullDisks disks) implements ReplicaDisks {
                 partition -> node.replicas().replica(partition) instanceof ReplicatedPartition its
                         ? its.partition().rows().keyCount()
                         : 0);
-        backpressure.join(new ClusterDisks(disks));
+        backpressure.join(new ClusterDisks(disks, node.replicas()));
     }
 
     @Override
@@ -28,6 +29,11 @@ record ClusterDisks(FullDisks disks) implements ReplicaDisks {
     @Override
     public boolean haveRoom(int partition, int count) {
         return disks.haveRoom(partition, count);
+    }
+
+    @Override
+    public boolean isOverrun() {
+        return replicas.isOverrun();
     }
 
     @Override

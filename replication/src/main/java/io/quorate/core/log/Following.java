@@ -21,6 +21,10 @@ final class Following {
 
     /// True if an answer to the leader is due.
     private boolean isAnswerDue;
+    /// The offset that was acknowledged as written in the last answer.
+    private long acknowledged;
+    /// True if the last answer has left entries out, because the log was overrun.
+    private boolean isHoldingBack;
     /// Number of appends and snapshot offers received.
     private long heardCount;
 
@@ -46,6 +50,7 @@ final class Following {
     /// Begins a new epoch: how far the log matches that of the new leader is unknown.
     void beginAnew() {
         matched = 0;
+        isHoldingBack = false;
     }
 
     /// Begins a new life of the log, after the old one was dropped.
@@ -53,6 +58,7 @@ final class Following {
         life = new LogLife(life.start(), life.dropCount() + 1);
         matched = 0;
         isAnswerDue = false;
+        isHoldingBack = false;
     }
 
     /// Counts an append or a snapshot offer.
@@ -161,12 +167,12 @@ final class Following {
 
     /// Answers even while entries wait for the disk, or the leader would take them for lost.
     void tick() {
-        if (matched > log.written()) isAnswerDue = true;
+        if (!isAtRest()) isAnswerDue = true;
     }
 
     /// True if [#tick()] has nothing to do.
     boolean isAtRest() {
-        return matched <= log.written();
+        return matched <= log.written() && !isHoldingBack;
     }
 
     /// Learns that more of the log is written or synced.
@@ -175,15 +181,20 @@ final class Following {
     }
 
     boolean isAnswerDue() {
-        return isAnswerDue;
+        return isAnswerDue || isHoldingBack && !log.isOverrun();
     }
 
     /// The acknowledgement in the promised epoch: covers only entries that are known to match the leader's.
+    ///
+    /// An overrun log acknowledges no further entries, like one on a slow disk. So the leader stops sending once
+    /// its window is full.
     Message.Accepted answer(long epoch) {
         isAnswerDue = false;
         long most = rules.hold(Rule.ACCEPTED_IS_MATCHED) ? matched : Long.MAX_VALUE;
-        return new Message.Accepted(
-                epoch, Math.min(most, log.written()), Math.min(most, log.synced()), log.committed(), life);
+        long written = Math.min(most, log.written());
+        isHoldingBack = written > acknowledged && log.isOverrun();
+        if (!isHoldingBack) acknowledged = written;
+        return new Message.Accepted(epoch, acknowledged, Math.min(acknowledged, log.synced()), log.committed(), life);
     }
 
     /// Tells the leader of an epoch where this log ends, because it lacks the entry before an append.

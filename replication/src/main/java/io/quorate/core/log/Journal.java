@@ -15,4 +15,9 @@ public interface Journal {
 
     /// LSN up to which all records survive a loss of power.
     long syncedLsn();
+
+    /// True while the store is so far behind that further entries would fill the memory.
+    default boolean isOverrun() {
+        return false;
+    }
 }

@@ -10,7 +10,9 @@ package io.quorate.core.log;
 ///     disk and a network handle it in some milliseconds, so other traffic passes in between
 /// @param viewBytesMax most payload bytes that a log keeps in memory behind the last entry of a snapshot that is being
 ///     sent. The receiver needs these entries next; beyond this bound it needs another snapshot instead. The
-///     [Backlogs] of all logs of a shard may be twice as large together
+///     [Backlogs] of all logs of a shard may be twice as large together. Writes wait once so much was appended during
+/// one
+///     flush of the store
 public record LogLimits(int appendBytesMax, int windowBytesMax, int chunkBytesMax, long viewBytesMax) {
     /// Defaults of a node.
     public static final LogLimits DEFAULT = new LogLimits(256 << 10, 4 << 20);
@@ -23,9 +25,9 @@ public record LogLimits(int appendBytesMax, int windowBytesMax, int chunkBytesMa
         }
     }
 
-    /// The same limits, with at least so much memory for receivers of snapshots.
+    /// The same limits, with another [#viewBytesMax].
     public LogLimits keeping(long bytes) {
-        return new LogLimits(appendBytesMax, windowBytesMax, chunkBytesMax, Math.max(viewBytesMax, bytes));
+        return new LogLimits(appendBytesMax, windowBytesMax, chunkBytesMax, bytes);
     }
 
     /// Limits with the default sizes for snapshots.

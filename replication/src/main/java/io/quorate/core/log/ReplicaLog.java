@@ -88,6 +88,11 @@ public final class ReplicaLog {
         return synced;
     }
 
+    /// See [Journal#isOverrun()].
+    boolean isOverrun() {
+        return journal.isOverrun();
+    }
+
     /// The position of the entry at an offset.
     ///
     /// @param offset offset of [#base()] or of a later entry

@@ -163,6 +163,7 @@ public final class Node {
     }
 
     private void turnEnded() {
+        recycling.turnEnded();
         control.turnEnded();
         if (steward != null) steward.turnEnded();
     }

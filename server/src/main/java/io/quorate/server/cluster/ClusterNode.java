@@ -101,9 +101,8 @@ public final class ClusterNode implements PeerListener, Membership {
             Duration clockSkewMax,
             CommandObserver observer) {}
 
-    /// Between two rounds of recycling the commit log holds at most this fraction of the heap. Up to one and a half
-    /// times as much is in memory, where small entries take two to three times their size: less than half of the
-    /// heap.
+    /// Between two rounds of recycling the commit log holds at most this fraction of the heap. Twice as much may be in
+    /// memory, and half as much again while a follower gets a snapshot.
     private static final int HEAP_SHARE_OF_LOG = 10;
 
     /// Interval of the signal that this thread is alive; shorter than that of the heartbeats.
@@ -213,7 +212,8 @@ public final class ClusterNode implements PeerListener, Membership {
                 usual.controlInterval(),
                 usual.stuckAfter(),
                 usual.leaseTerms(),
-                usual.logLimits().keeping(Math.min(wanted, bytesMax)),
+                usual.logLimits()
+                        .keeping(Math.min(Math.max(wanted, usual.logLimits().viewBytesMax()), bytesMax / 2)),
                 Math.min(wanted, bytesMax),
                 usual.quorum().withSkewMax(terms.clockSkewMax()));
     }

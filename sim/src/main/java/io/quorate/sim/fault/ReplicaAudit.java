@@ -95,6 +95,11 @@ public final class ReplicaAudit {
         public long syncedLsn() {
             return ports.journal().syncedLsn();
         }
+
+        @Override
+        public boolean isOverrun() {
+            return ports.journal().isOverrun();
+        }
     }
 
     // ---- Statements ----

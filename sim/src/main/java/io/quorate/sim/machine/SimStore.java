@@ -61,6 +61,7 @@ public final class SimStore implements OrderedStore {
 
     private double coldness;
     private long latencyNanosMax;
+    private long flushNanos;
     private boolean isFull;
     /// Time at which the last flush completes; flushes complete in order.
     private long flushedAtNanos;
@@ -111,6 +112,11 @@ public final class SimStore implements OrderedStore {
     public void answerWithin(long nanos) {
         coldness = 0;
         latencyNanosMax = nanos;
+    }
+
+    /// Makes each flush take so much longer.
+    public void flushAfter(long nanos) {
+        flushNanos = nanos;
     }
 
     /// Makes the next batch or flush fail.
@@ -398,7 +404,7 @@ public final class SimStore implements OrderedStore {
     /// Flushes the current state; later batches are not part of it.
     private void keepLater(Runnable then) {
         State now = State.of(rows, marks, batchCount);
-        flushedAtNanos = Math.max(flushedAtNanos + 1, life.nowNanos() + latency());
+        flushedAtNanos = Math.max(flushedAtNanos + 1, life.nowNanos() + latency() + flushNanos);
         life.after(flushedAtNanos - life.nowNanos(), () -> {
             if (now.batchCount() < batchCount) trace.count("flushed less than is applied");
             if (now.batchCount() > flushed.batchCount()) flushed = now;

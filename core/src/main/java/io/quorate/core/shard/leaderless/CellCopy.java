@@ -6,6 +6,7 @@ import io.quorate.core.quorum.Copy;
 import io.quorate.core.quorum.Marks;
 import io.quorate.core.rule.Invariant;
 import io.quorate.core.shard.env.Event;
+import io.quorate.core.shard.partition.Backpressure;
 import io.quorate.core.shard.partition.Fetches;
 import io.quorate.core.shard.partition.Partition;
 import io.quorate.core.shard.partition.PartitionContext;
@@ -204,7 +205,7 @@ final class CellCopy implements Copy {
             if (!transaction.isReadOnly()) {
                 WriteSet writes = transaction.writeSet();
                 boolean mayFit = !transaction.mayGrow() || takesData(cells.isForRead());
-                Room room = mayFit ? parts.backpressure().room(writes) : Room.FULL;
+                Room room = mayFit ? parts.backpressure().roomInLogAndStore(Backpressure.sizeOf(writes)) : Room.FULL;
                 if (room != Room.READY) {
                     awaitRoom(room);
                     return;

@@ -13,7 +13,8 @@ import java.util.function.Supplier;
 /// Slows writes down to the pace of the log and the store, and refuses them while the disk is full.
 ///
 /// A write that finds no room has no effect yet, and waits in line. There is room again when a segment of the
-/// log is ready, or when the overlay has shrunk. The log and the store's feed retry a full disk themselves.
+/// log is ready, or the overlay has shrunk, or the store is flushed. The log and the store's feed retry a full disk
+/// themselves.
 public final class Backpressure {
     public static final Reply DISK_FULL =
             Reply.error("MISCONF the disk is full: nothing was written; make room, then try again");
@@ -83,6 +84,12 @@ public final class Backpressure {
 
     /// As above, for a write of some bytes.
     public Room room(int bytes) {
+        Room room = roomInLogAndStore(bytes);
+        return room == Room.READY && disks.isOverrun() ? Room.COMING : room;
+    }
+
+    /// As above, for a copy without a leader. It keeps no entries in memory, so it does not wait for a flush.
+    public Room roomInLogAndStore(int bytes) {
         if (memory.overlayBytes() > backlogBytesMax) {
             for (Partition partition : partitions.get().all())
                 partition.fetches().yieldAbove(backlogBytesMax);

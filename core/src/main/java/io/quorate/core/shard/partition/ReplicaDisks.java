@@ -14,6 +14,11 @@ public interface ReplicaDisks {
         return haveRoom(partition, Ack.MAJORITY);
     }
 
+    /// True while writes have to wait until the store is flushed, because their entries fill the memory.
+    default boolean isOverrun() {
+        return false;
+    }
+
     /// True if this node's copy misses writes for lack of room, while other replicas can serve.
     default boolean isLeftBehind(int partition) {
         return false;

@@ -2,11 +2,12 @@ package io.quorate.core.node.host;
 
 import io.quorate.core.log.Journal;
 import io.quorate.core.log.JournalRecord;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /// A partition's part of the commit log. Reports each record, so that only partitions with new records are asked how
 /// far these are durable.
-record PartitionJournal(Journal journal, LongConsumer recorded) implements Journal {
+record PartitionJournal(Journal journal, LongConsumer recorded, BooleanSupplier overrun) implements Journal {
     @Override
     public long record(JournalRecord record, boolean isUrgent) {
         long lsn = journal.record(record, isUrgent);
@@ -22,5 +23,10 @@ record PartitionJournal(Journal journal, LongConsumer recorded) implements Journ
     @Override
     public long syncedLsn() {
         return journal.syncedLsn();
+    }
+
+    @Override
+    public boolean isOverrun() {
+        return overrun.getAsBoolean();
     }
 }

@@ -18,6 +18,9 @@ import java.util.function.LongConsumer;
 /// previous round; (2) flushes the store, and with it that note and everything that the partitions have stored; (3)
 /// recycles the log up to there; (4) lets the replicas release the entries that are flushed, and record checkpoints.
 /// The newest entries stay in memory for followers that are behind: half of the amount that starts a round.
+///
+/// Entries stay in memory until a round releases them. So if a round is slower than the writes, these wait for its end:
+/// see [Replicas#isOverrun()].
 public final class Recycling {
     /// Number under which the store keeps the note about the commit log itself; no partition has it.
     private static final int COMMIT_LOG = -1;
@@ -30,6 +33,9 @@ public final class Recycling {
     private final OrderedStore store;
     private final Replicas replicas;
     private final long everyBytes;
+    /// Most bytes that are appended during a round before writes wait.
+    private final long overrunBytes;
+
     private final long backlogBytesMax;
 
     /// Records up to this LSN are noted as no longer needed.
@@ -40,10 +46,13 @@ public final class Recycling {
     /// loss ledgers they may exceed the amount that starts one, and rounds would never end.
     private long checkpointBytes;
     private boolean isUnderWay;
+    /// True while the round waits for disk space. Writes do not wait then: only deletions can end that state.
+    private boolean lacksSpace;
 
     /// @param everyBytes bytes appended to the commit log between two rounds. Twice as much is kept on disk, and
     ///     read after a crash; one and a half times as much is in memory
     public Recycling(NodeEnv env, OrderedStore store, Replicas replicas, long everyBytes, LogLimits limits) {
+        overrunBytes = limits.viewBytesMax();
         backlogBytesMax = 2 * limits.viewBytesMax();
         this.env = env;
         this.store = store;
@@ -51,6 +60,7 @@ public final class Recycling {
         this.everyBytes = everyBytes;
         notedLsn = notedLsn(store);
         roundLsn = notedLsn;
+        replicas.overrunIf(this::isOverrun);
     }
 
     /// LSN up to which no record of the commit log is needed; recovery begins behind it.
@@ -66,11 +76,21 @@ public final class Recycling {
 
     /// Starts the rounds. To be called after the replicas were restored from the commit log.
     public void begin() {
-        if (!isUnderWay && replicas.loggedBytesAbove(roundLsn) - checkpointBytes >= everyBytes) round();
+        roundAt(everyBytes);
         env.scheduleTick(LOOK_NANOS, this::begin);
     }
 
-    private void round() {
+    /// Begins a round if a burst of writes cannot wait for the next look.
+    public void turnEnded() {
+        roundAt(Math.max(everyBytes, overrunBytes));
+    }
+
+    private boolean isOverrun() {
+        return isUnderWay && !lacksSpace && replicas.loggedBytesAbove(roundLsn) > overrunBytes;
+    }
+
+    private void roundAt(long bytes) {
+        if (isUnderWay || replicas.loggedBytesAbove(roundLsn) - checkpointBytes < bytes) return;
         isUnderWay = true;
         roundLsn = replicas.appendedLsn();
         note(replicas.oldestNeededLsn() - 1);
@@ -101,8 +121,15 @@ public final class Recycling {
                 replicas.touch(number);
             });
             checkpointBytes = replicas.loggedBytesAbove(roundLsn) - bytes;
-            isUnderWay = false;
+            release(() -> isUnderWay = false);
         });
+    }
+
+    /// Makes a change that ends an overrun, and wakes the writes that have waited.
+    private void release(Runnable change) {
+        boolean wasOverrun = isOverrun();
+        change.run();
+        if (wasOverrun) env.roomChanged();
     }
 
     /// Gives up the largest backlogs until the others fit into their memory together.
@@ -131,8 +158,12 @@ public final class Recycling {
 
     private boolean isDone(OrderedStore.Outcome outcome, Runnable again) {
         return switch (outcome) {
-            case OrderedStore.Outcome.Done _ -> true;
+            case OrderedStore.Outcome.Done _ -> {
+                lacksSpace = false;
+                yield true;
+            }
             case OrderedStore.Outcome.NoSpace _ -> {
+                release(() -> lacksSpace = true);
                 env.schedule(RETRY_NANOS, again);
                 yield false;
             }

@@ -40,7 +40,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
@@ -91,6 +93,7 @@ public final class Replicas {
     private int tickCount;
 
     private Runnable turnEnded = () -> {};
+    private BooleanSupplier isOverrun = () -> false;
     /// Components that send messages in the same frames, by the code of their kind.
     private final Map<Integer, PeerService> passengers = new TreeMap<>();
 
@@ -330,10 +333,13 @@ public final class Replicas {
 
     /// Creates a partition with a maker of its own.
     public <H extends HostedReplica> H make(int partition, HostedReplica.Maker<H> own) {
-        var journal = new PartitionJournal(new CommitLogJournal(log, partition), lsn -> {
+        LongConsumer recorded = lsn -> {
             progress.recorded(partition, lsn);
             touch(partition);
-        });
+        };
+        // The metadata are small, and failovers wait for them.
+        BooleanSupplier overrun = partition == PartitionId.SYSTEM.code() ? () -> false : this::isOverrun;
+        var journal = new PartitionJournal(new CommitLogJournal(log, partition), recorded, overrun);
 
         H made = own.make(new ReplicaPorts(self, partition, confirmations, journal, new PartitionPeers(partition)));
         partitions.put(partition, made);
@@ -492,6 +498,16 @@ public final class Replicas {
     /// LSN of the last record in the commit log.
     public long appendedLsn() {
         return log.appendedLsn();
+    }
+
+    /// Sets the source of [#isOverrun()].
+    void overrunIf(BooleanSupplier judge) {
+        isOverrun = judge;
+    }
+
+    /// True while writes have to wait for a round of [Recycling].
+    public boolean isOverrun() {
+        return isOverrun.getAsBoolean();
     }
 
     /// Approximate bytes of the commit log behind an LSN.

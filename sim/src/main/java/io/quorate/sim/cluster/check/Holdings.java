@@ -60,5 +60,10 @@ public final class Holdings {
         public long syncedLsn() {
             return journal.syncedLsn();
         }
+
+        @Override
+        public boolean isOverrun() {
+            return journal.isOverrun();
+        }
     }
 }
