@@ -293,7 +293,8 @@ final class ShardHost implements Figures {
                         DiskReserve.flushBytesMax(Path.of(configuration.get(Keys.DATA)), shardCount)),
                 BUFFERED_SYNC_INTERVAL,
                 memory.readBytesMax(),
-                memory.writeBytesMax());
+                memory.writeBytesMax(),
+                memory.spareRangeBytes() / shardCount);
     }
 
     private void sampleLatency(Configuration configuration) {

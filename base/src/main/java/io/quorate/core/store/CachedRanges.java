@@ -3,20 +3,18 @@ package io.quorate.core.store;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Ranges of a partition's keys with all their live rows, in the newest state.
 ///
-/// A read in key order steps over every tombstone and every overwritten version in its range: in the overlay, in the
-/// store's write buffers and in its files. A range in which a read has met many of them is cached here, and each write
-/// keeps it up to date. Later reads of the range cost what its live rows cost, however many rows it has lost.
+/// A read in key order takes a seek in the store, and steps over every tombstone and every overwritten version in its
+/// range. A range that is read often, or in which a read has met many such rows, is cached here, and each write keeps
+/// it up to date. Later reads cost what their live rows cost. The rows are counted, so a rank within a range takes
+/// logarithmic time.
 ///
 /// Invariant: ranges neither overlap nor adjoin, and `rows` has exactly the live rows within them.
 final class CachedRanges {
@@ -24,8 +22,8 @@ final class CachedRanges {
     private static final int DEAD_ROWS_MIN = 16;
     /// Longest value that is kept whole. Of longer values, and of head rows, only the prefix is kept.
     private static final int VALUE_BYTES_MAX = 1_024;
-    /// Memory of a row or a range beside the bytes of its keys and value.
-    private static final int ENTRY_BYTES = 180;
+    /// Memory of a range beside the bytes of its keys.
+    private static final int RANGE_BYTES = 200;
 
     /// Free memory below which no range is added: it would end after a few rows.
     private static final int ROOM_BYTES_MIN = 16 << 10;
@@ -43,21 +41,7 @@ final class CachedRanges {
         }
 
         long bytes() {
-            return 2L * ENTRY_BYTES + from.bytes().length + to.bytes().length;
-        }
-    }
-
-    /// A row whose value is replaced in place.
-    private static final class Slot {
-        private final RowKey key;
-        /// The value, or its prefix.
-        private byte[] kept = OrderedStore.ABSENT;
-        private int length;
-        /// Memory of the row; 0 before it has a value.
-        private int bytes;
-
-        Slot(RowKey key) {
-            this.key = key;
+            return RANGE_BYTES + (long) from.bytes().length + to.bytes().length;
         }
     }
 
@@ -65,13 +49,10 @@ final class CachedRanges {
     /// By first key.
     private final TreeMap<RowKey, Range> ranges = new TreeMap<>();
 
-    private final TreeMap<RowKey, Slot> rows = new TreeMap<>();
+    private final PackedRows rows = new PackedRows();
 
-    /// The same rows, so that a new value needs no search in the trees.
-    private Map<RowKey, Slot> byKey = new LinkedHashMap<>();
-
-    /// Most rows that [#byKey] has had.
-    private int peakCount;
+    /// A bit for each [kind][RowKey#kind()] of rows that a range may have. Writes of other kinds need no search.
+    private int kinds;
 
     CachedRanges(RangeCache cache) {
         this.cache = cache;
@@ -82,9 +63,20 @@ final class CachedRanges {
         return deadCount >= DEAD_ROWS_MIN + liveCount / 2 && hasRoom();
     }
 
+    /// Counts a read that has missed the cache.
+    ///
+    /// @return true if its collection is read often, and the page would spare the store all of the next such read
+    boolean isHot(RowKey from, Page stored) {
+        if (from.kind() != RowKey.ELEMENT_SPACE || from.bytes().length < Key.ELEMENT_PREFIX) return false;
+        return cache.isOftenReread(from)
+                && cache.admitsHot()
+                && stored.bytes() < cache.hotBytesMax()
+                && stored.rows().stream().allMatch(row -> row.length() <= VALUE_BYTES_MAX);
+    }
+
     /// True if the cache has room for a range with some rows.
     boolean hasRoom() {
-        return cache.admits(ROOM_BYTES_MIN);
+        return cache.admits(ROOM_BYTES_MIN) && cache.admitsRange();
     }
 
     boolean isEmpty() {
@@ -96,24 +88,58 @@ final class CachedRanges {
         return rangeOf(key) != null;
     }
 
+    // ---- Reading ----
+
     /// The first live rows with `from <= key < to`, as far as one range has them. A row may have only the prefix of
     /// its value.
     ///
     /// @return null if `from` lies in no range
     @Nullable
     Page page(RowKey from, RowKey to, int rowCountMax) {
-        Range range = rangeOf(from);
+        Range range = read(from);
         if (range == null) return null;
-        range.unreadRounds = 0;
         boolean isWhole = to.compareTo(range.to) <= 0;
         RowKey end = isWhole ? to : range.to;
+        int first = rows.rank(from.bytes());
+        int count = rows.rank(end.bytes()) - first;
         List<Page.Row> found = new ArrayList<>();
-        for (Slot slot : rows.tailMap(from, true).values()) {
-            if (slot.key.compareTo(end) >= 0) break;
-            if (found.size() == rowCountMax) return new Page(found, Optional.of(slot.key));
-            found.add(new Page.Row(slot.key, slot.kept, slot.length));
+        PackedRows.Cursor cursor = rows.from(first);
+        for (long bytes = 0; found.size() < count; ) {
+            RowReader.Row row = cursor.next();
+            var key = new RowKey(row.key(0));
+            if (found.size() == rowCountMax || bytes >= Scan.PAGE_BYTES_MAX) return new Page(found, Optional.of(key));
+            found.add(new Page.Row(key, row.value(), cursor.length()));
+            bytes += row.bytes();
         }
         return new Page(found, isWhole ? Optional.empty() : Optional.of(end));
+    }
+
+    /// Number of rows with `from <= key < to`; -1 unless one range has all of them.
+    int count(RowKey from, RowKey to) {
+        Range range = read(from);
+        if (range == null || to.compareTo(range.to) > 0) return -1;
+        return Math.max(0, rows.rank(to.bytes()) - rows.rank(from.bytes()));
+    }
+
+    /// The first rows with `from <= key < to`, behind some that are skipped.
+    ///
+    /// @return null unless one range has all of them with their whole values
+    <T> @Nullable List<T> read(RowKey from, RowKey to, long skipped, int countMax, RowReader<T> reader) {
+        Range range = read(from);
+        if (range == null) return null;
+        boolean isWhole = to.compareTo(range.to) <= 0;
+        long first = rows.rank(from.bytes()) + skipped;
+        int count = Math.clamp(rows.rank((isWhole ? to : range.to).bytes()) - first, 0, countMax);
+        if (count < countMax && !isWhole) return null;
+        List<T> found = new ArrayList<>(count);
+        if (count == 0) return found;
+        PackedRows.Cursor cursor = rows.from((int) first);
+        for (int i = 0; i < count; i++) {
+            RowReader.Row row = cursor.next();
+            if (row.valueLength() < cursor.length()) return null;
+            found.add(reader.read(row));
+        }
+        return found;
     }
 
     /// The start of the first range behind `from` if that lies in front of `to`; otherwise `to`.
@@ -122,29 +148,49 @@ final class CachedRanges {
         return next != null && next.compareTo(to) < 0 ? next : to;
     }
 
+    /// The first key from `from` on that lies in no range.
+    RowKey firstUncached(RowKey from) {
+        Range range = rangeOf(from);
+        return range == null ? from : range.to;
+    }
+
+    private @Nullable Range read(RowKey key) {
+        Range range = rangeOf(key);
+        if (range != null) range.unreadRounds = 0;
+        return range;
+    }
+
     private @Nullable Range rangeOf(RowKey key) {
+        if ((kinds & 1 << key.kind()) == 0) return null;
         Map.Entry<RowKey, Range> before = ranges.floorEntry(key);
         return before != null && key.compareTo(before.getValue().to) < 0 ? before.getValue() : null;
     }
+
+    // ---- Changing ----
 
     /// Adds as much of a range as fits, and joins it with those that it overlaps or adjoins.
     ///
     /// @param live all live rows with `from <= key < to`, with their whole values or the prefixes
     void add(RowKey from, RowKey to, List<Page.Row> live) {
         for (Page.Row row : live) {
-            Page.Row kept = kept(row);
-            if (!cache.admits(bytesOf(kept))) {
+            if (!cache.admits(row.key().bytes().length + (long) VALUE_BYTES_MAX)) {
                 join(from, row.key());
                 return;
             }
-            put(kept);
+            put(row.key(), row.value(), row.length());
         }
         join(from, to);
     }
 
     private void join(RowKey from, RowKey to) {
         if (from.compareTo(to) >= 0) return;
-        if (ranges.isEmpty()) cache.enlist(this);
+        if (ranges.isEmpty()) {
+            cache.enlist(this);
+            kinds = 0;
+        }
+        // A range may end at the start of the next space.
+        int last = to.bytes().length == 1 ? to.space() - 1 : to.space();
+        for (int space = from.space(); space <= last; space++) kinds |= 1 << space % RowKey.SPACES_EACH;
         RowKey first = from;
         RowKey end = to;
         for (Map.Entry<RowKey, Range> entry; (entry = ranges.floorEntry(to)) != null; ) {
@@ -153,60 +199,40 @@ final class CachedRanges {
             if (joined.from.compareTo(first) < 0) first = joined.from;
             if (joined.to.compareTo(end) > 0) end = joined.to;
             ranges.remove(joined.from);
-            cache.grew(-joined.bytes());
+            cache.removed(joined.bytes());
         }
         var range = new Range(first, end);
         ranges.put(first, range);
-        cache.grew(range.bytes());
+        cache.added(range.bytes());
     }
 
     /// Follows a change to the newest state.
     void wrote(WriteSet.Change.OfRow change) {
-        if (ranges.isEmpty()) return;
-        RowKey key = change.key();
+        Range range = rangeOf(change.key());
+        if (range == null) return;
         byte[] value = change.newValue();
         if (OrderedStore.isAbsent(value)) {
-            if (byKey.containsKey(key)) forget(Objects.requireNonNull(rows.remove(key)));
+            byte[] key = change.key().bytes();
+            remove(key, Arrays.copyOf(key, key.length + 1));
             return;
         }
-        if (!byKey.containsKey(key) && !has(key)) return;
-        put(kept(new Page.Row(key, value, value.length)));
+        put(change.key(), value, value.length);
         if (!cache.isOverfull()) return;
-        Range range = Objects.requireNonNull(rangeOf(key));
         ranges.remove(range.from);
         release(range);
     }
 
-    private void put(Page.Row row) {
-        Slot slot = byKey.get(row.key());
-        if (slot == null) {
-            slot = new Slot(row.key());
-            byKey.put(row.key(), slot);
-            rows.put(row.key(), slot);
-            peakCount = Math.max(peakCount, byKey.size());
-        }
-        cache.grew(bytesOf(row) - slot.bytes);
-        slot.kept = row.value();
-        slot.length = row.length();
-        slot.bytes = bytesOf(row);
+    private void put(RowKey key, byte[] value, int length) {
+        int bytesMax = key.kind() == RowKey.HEAD_SPACE ? Scan.PREFIX_BYTES : VALUE_BYTES_MAX;
+        long before = rows.bytes();
+        rows.put(key.bytes(), value.length <= bytesMax ? value : Arrays.copyOf(value, Scan.PREFIX_BYTES), length);
+        cache.grew(rows.bytes() - before);
     }
 
-    private void forget(Slot slot) {
-        cache.grew(-slot.bytes);
-        byKey.remove(slot.key);
-        if (byKey.size() >= peakCount / 4) return;
-        byKey = new LinkedHashMap<>(byKey); // a hash table never shrinks by itself
-        peakCount = byKey.size();
-    }
-
-    private static Page.Row kept(Page.Row row) {
-        int bytesMax = row.key().kind() == RowKey.HEAD_SPACE ? Scan.PREFIX_BYTES : VALUE_BYTES_MAX;
-        if (row.value().length <= bytesMax) return row;
-        return new Page.Row(row.key(), Arrays.copyOf(row.value(), Scan.PREFIX_BYTES), row.length());
-    }
-
-    private static int bytesOf(Page.Row row) {
-        return ENTRY_BYTES + row.key().bytes().length + row.value().length;
+    private void remove(byte[] from, byte[] to) {
+        long before = rows.bytes();
+        rows.remove(from, to);
+        cache.grew(rows.bytes() - before);
     }
 
     /// Counts a round, and drops the ranges that were not read in more rounds than these.
@@ -226,9 +252,7 @@ final class CachedRanges {
     }
 
     private void release(Range range) {
-        SortedMap<RowKey, Slot> its = rows.subMap(range.from, range.to);
-        its.values().forEach(this::forget);
-        its.clear();
-        cache.grew(-range.bytes());
+        remove(range.from.bytes(), range.to.bytes());
+        cache.removed(range.bytes());
     }
 }

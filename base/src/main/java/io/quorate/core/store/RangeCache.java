@@ -1,44 +1,72 @@
 package io.quorate.core.store;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
-/// The memory that the [CachedRanges] of a shard's partitions share, and their ageing.
+/// The memory that the [CachedRanges] of a shard's partitions share, their admission and their ageing.
 ///
 /// A full cache takes no new range and evicts none that is in use. Otherwise reads of more rows than fit would keep
 /// replacing the ranges that are read most.
 final class RangeCache {
-    /// Changes to rows between two rounds of ageing. A round looks at every range.
+    /// Changes to rows, and reads that miss the cache, between two rounds of ageing. A round looks at every range.
     static final int ROUND_CHANGES = 1 << 16;
     /// Rounds for which a range stays without being read, while half of the memory is free.
     static final int UNREAD_ROUNDS_MAX = 16;
 
     /// Searches that end at one key before its range is cached.
     static final int SEARCHES_MIN = 32;
-    /// Keys whose searches are counted, a power of two. Each has one place, where another key replaces it.
-    private static final int PLACES = 64;
+
+    /// Reads of a collection that miss the cache before its rows are cached.
+    static final int MISSES_MIN = 8;
+
+    /// Misses for which a collection is not filled after the store had its rows only on disk.
+    private static final int COLD_MISSES = 64;
+
+    /// Most ranges, so that a round takes some milliseconds.
+    private static final int RANGES_MAX = 1 << 16;
+
+    /// Keys whose searches are counted, and collections whose misses are.
+    private static final int SEARCHED_PLACES = 64;
+
+    private static final int MISSED_PLACES = 2_048;
 
     private final long bytesMax;
-    private final int[] reachedHashes = new int[PLACES];
-    private final int[] reachedCounts = new int[PLACES];
+    private final Repeats searches = new Repeats(SEARCHED_PLACES);
+    private final Repeats misses = new Repeats(MISSED_PLACES);
+
+    /// For each place of [#misses], the first eight bytes of the element at which the last read began.
+    private final long[] missedStarts = new long[MISSED_PLACES];
+
     /// The partitions that have had a range since the last round.
     private final List<CachedRanges> users = new ArrayList<>();
 
     private long bytes;
+    private int rangeCount;
     private long changeCount;
 
     RangeCache(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
-    /// True if a new range fits. A quarter of the memory is left for the rows that are written into cached ranges.
+    /// True if more rows fit. A quarter of the memory is left for the rows that are written into cached ranges.
     boolean admits(long moreBytes) {
         return bytes + moreBytes <= bytesMax - bytesMax / 4;
     }
 
-    /// True if rows may be read ahead. They must leave room for ranges with dead rows, which save more.
-    boolean isMostlyFree() {
-        return bytes < bytesMax / 4;
+    boolean admitsRange() {
+        return rangeCount < RANGES_MAX;
+    }
+
+    /// True if rows may be cached only because they are read often. They must leave room for ranges with dead rows,
+    /// which save more.
+    boolean admitsHot() {
+        return bytes < hotBytesMax() && rangeCount < RANGES_MAX / 2;
+    }
+
+    long hotBytesMax() {
+        return bytesMax / 8 * 5;
     }
 
     /// Counts a search for the next row that has taken a seek in the store.
@@ -46,10 +74,34 @@ final class RangeCache {
     /// @param end the key at which the search has ended
     /// @return true if many searches have ended there lately, so that a range would spare their seeks
     boolean isOftenReached(RowKey end) {
-        int place = end.hashCode() & PLACES - 1;
-        if (reachedHashes[place] != end.hashCode()) reachedCounts[place] = 0;
-        reachedHashes[place] = end.hashCode();
-        return ++reachedCounts[place] % SEARCHES_MIN == 0;
+        return searches.count(end.hashCode()) % SEARCHES_MIN == 0;
+    }
+
+    /// Counts a read of elements that has missed the cache.
+    ///
+    /// @return true if the collection has had many such reads lately
+    boolean isOftenMissed(RowKey from) {
+        age(1);
+        return misses.count(collectionOf(from)) >= MISSES_MIN;
+    }
+
+    /// As [#isOftenMissed], but a read that begins behind the last one does not count. So a single walk through a
+    /// collection, such as a copy, caches nothing.
+    boolean isOftenReread(RowKey from) {
+        int place = misses.placeOf(collectionOf(from));
+        long last = missedStarts[place];
+        byte[] start = Arrays.copyOfRange(from.bytes(), Key.ELEMENT_PREFIX, Key.ELEMENT_PREFIX + Long.BYTES);
+        missedStarts[place] = ByteBuffer.wrap(start).getLong();
+        return Long.compareUnsigned(missedStarts[place], last) <= 0 && isOftenMissed(from);
+    }
+
+    /// Learns that the rows of a collection were not at hand.
+    void wasCold(RowKey element) {
+        misses.setBack(collectionOf(element), COLD_MISSES);
+    }
+
+    private static int collectionOf(RowKey element) {
+        return RowKey.hashOf(element.bytes(), 0, Key.ELEMENT_PREFIX);
     }
 
     boolean isOverfull() {
@@ -65,6 +117,17 @@ final class RangeCache {
         bytes += moreBytes;
     }
 
+    /// Counts a new range, without its rows.
+    void added(long rangeBytes) {
+        rangeCount++;
+        bytes += rangeBytes;
+    }
+
+    void removed(long rangeBytes) {
+        rangeCount--;
+        bytes -= rangeBytes;
+    }
+
     /// Includes a partition in the ageing; called when it gets its first range.
     void enlist(CachedRanges user) {
         if (!users.contains(user)) users.add(user);
@@ -76,8 +139,8 @@ final class RangeCache {
         changeCount += moreChanges;
         if (changeCount < ROUND_CHANGES) return;
         changeCount = 0;
-        int unreadRoundsMax = bytes > bytesMax / 2 ? 1 : UNREAD_ROUNDS_MAX;
-        for (CachedRanges user : users) user.age(unreadRoundsMax);
+        boolean isCrowded = bytes > bytesMax / 2 || rangeCount > RANGES_MAX / 4;
+        for (CachedRanges user : users) user.age(isCrowded ? 1 : UNREAD_ROUNDS_MAX);
         users.removeIf(CachedRanges::isEmpty);
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.core.store;
 
 /// The memory that all partitions of a shard share for their rows: a cache of recently used rows, a cache of
-/// ranges with many deleted rows, and the overlays.
+/// ranges, the long values that are read most, and the overlays.
 ///
 /// While a table moves, a key may have rows in two partitions. Each partition finds only its own.
 public final class RowMemory {
@@ -11,8 +11,12 @@ public final class RowMemory {
     /// The cache of ranges takes this part of the bytes that a command may read: 16 MiB with enough memory.
     private static final int READ_BYTES_PER_RANGE_BYTE = 8;
 
+    /// [HotRows] get this part of the memory for ranges, on top of it.
+    private static final int RANGE_BYTES_PER_HOT_BYTE = 4;
+
     private final RowCache cache;
     private final RangeCache ranges;
+    private final HotRows hot;
     private final long readBytesMax;
     private final long writeBytesMax;
     private final Signposts signposts = new Signposts();
@@ -30,22 +34,21 @@ public final class RowMemory {
     /// @param readBytesMax most bytes of rows that a command may read
     /// @param writeBytesMax most bytes of rows that a command may write
     public RowMemory(long cacheBytesMax, long readBytesMax, long writeBytesMax) {
-        this(cacheBytesMax, CacheBlocks.HEAP, readBytesMax, writeBytesMax);
-    }
-
-    /// As above, with the cache in given memory.
-    public RowMemory(long cacheBytesMax, CacheBlocks blocks, long readBytesMax, long writeBytesMax) {
-        this(new RowCache(cacheBytesMax, blocks), rangeBytesMax(readBytesMax), readBytesMax, writeBytesMax);
+        this(cacheBytesMax, CacheBlocks.HEAP, rangeBytesMax(readBytesMax), readBytesMax, writeBytesMax);
     }
 
     /// Memory that caches nothing.
     static RowMemory none(long readBytesMax, long writeBytesMax) {
-        return new RowMemory(new RowCache(0, CacheBlocks.HEAP), 0, readBytesMax, writeBytesMax);
+        return new RowMemory(0, CacheBlocks.HEAP, 0, readBytesMax, writeBytesMax);
     }
 
-    private RowMemory(RowCache cache, long rangeBytesMax, long readBytesMax, long writeBytesMax) {
-        this.cache = cache;
+    /// @param blocks the memory of the row cache
+    /// @param rangeBytesMax heap for the cache of ranges, bytes
+    public RowMemory(
+            long cacheBytesMax, CacheBlocks blocks, long rangeBytesMax, long readBytesMax, long writeBytesMax) {
+        cache = new RowCache(cacheBytesMax, blocks);
         ranges = new RangeCache(rangeBytesMax);
+        hot = new HotRows(hotBytesMax(rangeBytesMax));
         this.readBytesMax = readBytesMax;
         this.writeBytesMax = writeBytesMax;
     }
@@ -60,7 +63,12 @@ public final class RowMemory {
         return readRowsMax;
     }
 
-    /// Most heap for the cache of ranges, bytes.
+    /// Most heap for long values beside a cache of ranges, bytes.
+    public static long hotBytesMax(long rangeBytesMax) {
+        return rangeBytesMax / RANGE_BYTES_PER_HOT_BYTE;
+    }
+
+    /// Heap for the cache of ranges on a node that has none to spare, bytes.
     ///
     /// @param readBytesMax most bytes of rows that a command may read
     public static long rangeBytesMax(long readBytesMax) {
@@ -90,6 +98,10 @@ public final class RowMemory {
 
     RangeCache ranges() {
         return ranges;
+    }
+
+    HotRows hot() {
+        return hot;
     }
 
     Signposts signposts() {

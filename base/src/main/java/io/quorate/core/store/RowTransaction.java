@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,9 @@ abstract sealed class RowTransaction permits Transaction {
     private static final int FETCHED_ROWS_MAX = 1 << 17;
 
     private static final int REMOTE_ROWS_AHEAD = 16;
+
+    /// Most writes of its own by which a transaction corrects a count. Each takes a search.
+    private static final int COUNTED_WRITES_MAX = 64;
 
     /// The name of an element may take this part of the bytes that a command may write, or 1 MiB if that is more.
     private static final int NAME_SHARE = 16;
@@ -327,6 +331,7 @@ abstract sealed class RowTransaction permits Transaction {
                     scan.rowCountMax() == 1 && rows.memory().ranges().isOftenReached(reached);
             if (joinsCached
                     || isRepeated
+                    || ranges.isHot(scan.from(), base)
                     || ranges.isWorthAdding(deadCount, base.rows().size())) {
                 rows.cacheRange(needed, base);
             }
@@ -350,6 +355,67 @@ abstract sealed class RowTransaction permits Transaction {
     /// @param to the end of the queue, the same in each call
     public final void readAhead(RowKey from, RowKey to) {
         if (seesNewest() && !isOfOwnGeneration(from)) rows.readAhead(from, to);
+    }
+
+    /// Announces a question about all rows of a range within a collection, which [#countCached] or [#readCached] could
+    /// not answer. If such questions are frequent, each caches some more of the range. Never fetches.
+    ///
+    /// @param first the transaction sees no row between `from` and this key
+    /// @param bytes approximate size of all rows of the range
+    public final void fill(RowKey from, RowKey first, RowKey to, long bytes) {
+        if (seesNewest() && !isOfOwnGeneration(from))
+            rows.fill(from, hasChanged(from, first) ? from : first, to, bytes);
+    }
+
+    /// Number of rows with `from <= key < to`, in logarithmic time; -1 unless the range is cached.
+    public final long countCached(RowKey from, RowKey to) {
+        long count = seesNewest() && !hasFlushed(from) ? rows.ranges().count(from, to) : -1;
+        if (count < 0) return count;
+        if (writes != null) {
+            int ownCount = 0;
+            for (Iterator<Version> own = writes.range(from, to); own.hasNext(); ) {
+                if (++ownCount > COUNTED_WRITES_MAX) return -1;
+                Version version = own.next();
+                count += (version.isAbsent() ? 0 : 1) - rows.ranges().count(version.key, Scan.behind(version.key));
+            }
+        }
+        seeAll();
+        return count;
+    }
+
+    /// The first rows with `from <= key < to`, behind some that are skipped in logarithmic time.
+    ///
+    /// @return null unless all of these rows are cached, and the transaction has changed none of the range
+    public final <T> @Nullable List<T> readCached(
+            RowKey from, RowKey to, long skipped, int countMax, RowReader<T> reader) {
+        if (!seesNewest() || !rows.ranges().has(from) || hasChanged(from, to)) return null;
+        long before = readBytes;
+        List<T> found = rows.ranges().read(from, to, skipped, countMax, row -> {
+            countRead(row.bytes());
+            return reader.read(row);
+        });
+        if (found == null) readBytes = before;
+        else seeAll();
+        return found;
+    }
+
+    private boolean hasChanged(RowKey from, RowKey to) {
+        return writes != null && (writes.deletes(from) || writes.range(from, to).hasNext());
+    }
+
+    /// A number that depends on a key's value alone, and takes long to compute. It is remembered until the key's head
+    /// is written, as it is with each change of the value. Each type has at most one such number.
+    ///
+    /// @param head the row of a head that the transaction has just read
+    /// @param derivation returns at least 0
+    public final long derived(RowKey head, LongSupplier derivation) {
+        if (!seesNewest() || span != null || written(head) != null) return derivation.getAsLong();
+        HotRows hot = rows.memory().hot();
+        long number = hot.derived(partition(), head);
+        if (number != HotRows.UNKNOWN) return number;
+        number = derivation.getAsLong();
+        hot.derive(partition(), head, number);
+        return number;
     }
 
     /// True if no record is newer than the state that the transaction sees.

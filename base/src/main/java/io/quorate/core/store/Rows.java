@@ -20,13 +20,14 @@ public final class Rows {
     /// Most rows, live or deleted in the overlay, with which one read extends the cached ranges: some milliseconds.
     private static final int RANGE_ROWS_MAX = 1 << 15;
 
-    /// Rows that are read ahead in a queue. They cost about as much as the seeks that have shown it to be busy.
+    /// Rows that are read ahead at a time. They cost about as much as the seeks that have shown a queue to be busy.
     private static final int AHEAD_ROWS = 16 * RangeCache.SEARCHES_MIN;
 
     private final OrderedStore store;
     private final int partition;
     private final RowMemory memory;
     private final RowCache cache;
+    private final HotRows hot;
     private final CachedRanges ranges;
     private final Overlay overlay;
     private final Rules rules;
@@ -44,6 +45,7 @@ public final class Rows {
         this.partition = partition;
         this.memory = memory;
         this.cache = memory.cache();
+        this.hot = memory.hot();
         this.ranges = new CachedRanges(memory.ranges());
         this.overlay = new Overlay(memory);
         this.rules = rules;
@@ -69,6 +71,7 @@ public final class Rows {
     public void become(OrderedStore.Applied applied) {
         overlay.clear();
         ranges.clear();
+        hot.clear();
         cache.clear(); // also the rows of other partitions; this is rare
         memory.successors().clear();
         goOnFrom(applied);
@@ -106,6 +109,14 @@ public final class Rows {
     /// The newest version of a row; null if it is not in memory.
     @Nullable
     Version find(RowKey key) {
+        Version version = hot.version(partition, key);
+        if (version != null) return version;
+        version = copyOf(key);
+        if (version != null) hot.copied(partition, version);
+        return version;
+    }
+
+    private @Nullable Version copyOf(RowKey key) {
         Version cached = isCached(key) ? cache.get(partition, key, newestLsn) : null;
         if (cached != null) return cached;
         Version pending = overlay.get(key);
@@ -209,13 +220,30 @@ public final class Rows {
 
     /// Caches the first rows with `from <= key < to`, if many searches up to `to` have missed the cache lately.
     void readAhead(RowKey from, RowKey to) {
-        if (ranges.has(from)
-                || !memory.ranges().isMostlyFree()
-                || !memory.ranges().isOftenReached(to)) return;
+        if (!ranges.has(from) && memory.ranges().admitsHot() && memory.ranges().isOftenReached(to))
+            cacheAhead(from, to);
+    }
+
+    /// Caches some more of a collection's rows with `from <= key < to`, if the collection has often missed the cache
+    /// lately, and fits into it.
+    ///
+    /// @param first no row lies between `from` and this key
+    /// @param bytes approximate size of all rows of the range
+    void fill(RowKey from, RowKey first, RowKey to, long bytes) {
+        RangeCache shared = memory.ranges();
+        if (bytes > shared.hotBytesMax() || !shared.isOftenMissed(from) || !shared.admitsHot()) return;
+        ranges.add(from, first, List.of());
+        RowKey next = ranges.firstUncached(from);
+        if (next.compareTo(to) < 0 && !cacheAhead(next, to)) shared.wasCold(from);
+    }
+
+    /// @return false if the store would have to fetch the rows
+    private boolean cacheAhead(RowKey from, RowKey to) {
         var ahead = new Scan(from, ranges.endOfUncached(from, to), AHEAD_ROWS, Scan.ALL);
         Scan needed = NewerRows.within(ahead, overlay.range(from, ahead.to())).scan();
         Page stored = look(needed);
         if (stored != null) cacheRange(needed, stored);
+        return stored != null;
     }
 
     /// The version of a row after the record `lsn`; null if it is not in memory.
@@ -252,6 +280,7 @@ public final class Rows {
                 case WriteSet.Change.OfRow row -> {
                     hasWrittenRows = true;
                     ranges.wrote(row);
+                    hot.forget(row.key());
                     if (!isCached(row.key())) continue;
                     var version = new Version(row.key(), row.newValue(), lsn);
                     // The rows of a large record would evict the rows that are in use.
@@ -263,6 +292,7 @@ public final class Rows {
                     if (hasWrittenRows) throw new IllegalStateException("record " + lsn + " deletes a range too late");
                     cache.clear(); // nearly every row is in the range
                     ranges.clear();
+                    hot.clear();
                 }
             }
         }
@@ -302,6 +332,7 @@ public final class Rows {
         }
         newestLsn = Math.max(appliedLsn, overlay.lastLsn());
         ranges.clear();
+        hot.clear();
         memory.successors().clear();
     }
 

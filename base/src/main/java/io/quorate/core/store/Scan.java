@@ -115,7 +115,7 @@ public record Scan(RowKey from, RowKey to, int rowCountMax, Filter filter) {
         return new Scan(first, end, rowCountMax, filter);
     }
 
-    private static RowKey behind(RowKey key) {
+    static RowKey behind(RowKey key) {
         return new RowKey(Arrays.copyOf(key.bytes(), key.bytes().length + 1));
     }
 

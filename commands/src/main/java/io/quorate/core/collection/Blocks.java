@@ -2,9 +2,14 @@ package io.quorate.core.collection;
 
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.RowReader;
 import io.quorate.core.store.TooLargeException;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.ByteSink;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -28,6 +33,7 @@ public final class Blocks {
 
     private static final byte[] NO_BYTES = new byte[0];
     private static final byte[] ZEROS = new byte[BLOCK_BYTES];
+    private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private final Transaction transaction;
     private final Key key;
@@ -95,6 +101,36 @@ public final class Blocks {
         return bytes;
     }
 
+    /// Number of bits that are set in some bytes, which are not copied.
+    ///
+    /// @param from at least 0, and `from + count` at most the length
+    public long bitCount(int from, int count) {
+        if (whole != null) return bitCount(whole, wholeAt + from, wholeAt + from + count);
+        if (count == 0) return 0;
+        int first = from / BLOCK_BYTES;
+        int end = (from + count - 1) / BLOCK_BYTES + 1;
+        long sum = 0;
+        for (long bits : rows().range(name(first), name(end), end - first, row -> bitCount(row, from, from + count)))
+            sum += bits;
+        return sum;
+    }
+
+    /// The bits of a block that lie between two indices of the string.
+    private static long bitCount(RowReader.Row block, int from, int to) {
+        int start = index(block.keyBytes(), block.keyFrom() + Key.ELEMENT_PREFIX) * BLOCK_BYTES;
+        int begin = Math.clamp(from - start, 0, block.valueLength());
+        int behind = Math.clamp(to - start, begin, block.valueLength());
+        return bitCount(block.valueBytes(), block.valueFrom() + begin, block.valueFrom() + behind);
+    }
+
+    private static long bitCount(byte[] bytes, int from, int to) {
+        int wordCount = (to - from) / Long.BYTES;
+        long count = 0;
+        for (int i = 0; i < wordCount; i++) count += Long.bitCount((long) WORD.get(bytes, from + i * Long.BYTES));
+        for (int at = from + wordCount * Long.BYTES; at < to; at++) count += Integer.bitCount(bytes[at] & 0xff);
+        return count;
+    }
+
     /// The blocks that overlap a range of bytes.
     private List<Element> inRows(int from, int count) {
         if (count == 0) return List.of();
@@ -115,7 +151,7 @@ public final class Blocks {
 
     private static void copy(List<Element> blocks, int from, int count, byte[] into, int at) {
         for (Element block : blocks) {
-            int start = index(block) * BLOCK_BYTES;
+            int start = index(block.key(), 0) * BLOCK_BYTES;
             int begin = Math.max(from, start);
             int behind = Math.min(from + count, start + block.value().length);
             if (begin < behind) System.arraycopy(block.value(), begin - start, into, at + begin - from, behind - begin);
@@ -222,8 +258,7 @@ public final class Blocks {
         return new byte[] {(byte) (index >>> 24), (byte) (index >>> 16), (byte) (index >>> 8), (byte) index};
     }
 
-    private static int index(Element block) {
-        byte[] name = block.key();
-        return (name[0] & 0xff) << 24 | (name[1] & 0xff) << 16 | (name[2] & 0xff) << 8 | name[3] & 0xff;
+    private static int index(byte[] name, int at) {
+        return ByteBuffer.wrap(name).getInt(at);
     }
 }

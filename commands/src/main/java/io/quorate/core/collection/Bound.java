@@ -1,5 +1,8 @@
 package io.quorate.core.collection;
 
+import java.util.Arrays;
+import java.util.List;
+
 /// A place between the members of a sorted set.
 ///
 /// @param order bytes that compare with those of [Scored#order()]
@@ -22,5 +25,18 @@ public record Bound(byte[] order) {
     /// Behind a member, which need not exist.
     public static Bound after(Scored scored) {
         return new Bound(ElementRows.behind(scored.order()));
+    }
+
+    /// Number of members in front of this place.
+    ///
+    /// @param members in order
+    int countBelow(List<Scored> members) {
+        int low = 0;
+        for (int high = members.size(); low < high; ) {
+            int middle = (low + high) >>> 1;
+            if (Arrays.compareUnsigned(members.get(middle).order(), order) < 0) low = middle + 1;
+            else high = middle;
+        }
+        return low;
     }
 }

@@ -51,7 +51,8 @@ final class CollectionHead {
     ///
     /// @return the part of the head behind them
     ByteSource read(Head stored) {
-        var source = new ByteSource(stored.rest());
+        var source = new ByteSource(stored.row());
+        source.skip(stored.valueOffset() + (stored.hasTimes() ? 2 : 1) * Long.BYTES);
         traits = source.getByte();
         count = source.getVarint();
         bytes = source.getVarint();
@@ -70,7 +71,11 @@ final class CollectionHead {
 
     /// Number of elements in a portion: see [Extent#portion].
     int portion(int countMax) {
-        return new Extent(count, bytes).portion(countMax);
+        return extent().portion(countMax);
+    }
+
+    Extent extent() {
+        return new Extent(count, bytes);
     }
 
     /// Notes that elements were added, changed or removed.

@@ -3,6 +3,7 @@ package io.quorate.core.collection;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.store.RowReader;
 import io.quorate.core.store.Scan;
 import io.quorate.core.store.Transaction;
 import java.util.ArrayList;
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// The rows of one generation, as a transaction sees and changes them.
 final class ElementRows {
     private static final byte[] NO_BYTES = new byte[0];
+
+    /// Memory of a cached element beside its name and value, roughly.
+    private static final int CACHED_ROW_BYTES = 36;
 
     private final Transaction transaction;
     private final Key key;
@@ -68,23 +72,31 @@ final class ElementRows {
     /// @param to behind the highest possible element; empty for the end of the generation
     /// @param countMax most elements returned, at least 1
     List<Element> range(byte[] from, byte[] to, int countMax) {
-        return range(from, to, countMax, from, to);
+        return range(from, to, countMax, ElementRows::element);
+    }
+
+    /// As above, in a form that needs fewer copies. A row's key has the element from [Key#ELEMENT_PREFIX] on.
+    <T> List<T> range(byte[] from, byte[] to, int countMax, RowReader<T> reader) {
+        return range(from, to, countMax, from, to, reader);
     }
 
     /// As [#range], for elements that may have moved by the time that they are fetched.
     ///
     /// @param widerFrom at most `from`: where a fetch begins
     /// @param widerTo at least `to`
-    List<Element> range(byte[] from, byte[] to, int countMax, byte[] widerFrom, byte[] widerTo) {
-        RowKey end = end(to);
-        List<Element> found = new ArrayList<>();
+    <T> List<T> range(byte[] from, byte[] to, int countMax, byte[] widerFrom, byte[] widerTo, RowReader<T> reader) {
         RowKey start = key.element(generation, from);
+        RowKey end = end(to);
+        List<T> cached = transaction.readCached(start, end, 0, countMax, reader);
+        if (cached != null) return cached;
+        List<T> found = new ArrayList<>();
+        var shown = new RowReader.Row();
         RowKey widerStart = key.element(generation, widerFrom);
         for (int rowCountMax = countMax; found.size() < countMax; ) {
             var scan = new Scan(start, end, rowCountMax, Scan.ALL);
             var wider = new Scan(widerStart, end(widerTo), Scan.wider(rowCountMax), Scan.ALL);
             Page page = transaction.read(scan, wider);
-            for (Page.Row row : page.rows()) if (found.size() < countMax) found.add(element(row));
+            for (Page.Row row : page.rows()) if (found.size() < countMax) found.add(reader.read(shown.at(row)));
             if (page.next().isEmpty()) break;
             start = page.next().get();
             widerStart = start;
@@ -93,6 +105,27 @@ final class ElementRows {
             rowCountMax = Math.max(Math.min(8 * rowCountMax, Scan.LOOKED_ROWS_MAX), countMax - found.size());
         }
         return found;
+    }
+
+    /// Some elements of a range, by their ranks in it; null unless they are cached.
+    ///
+    /// @param rank of the first element
+    <T> @Nullable List<T> cached(byte[] from, byte[] to, long rank, int countMax, RowReader<T> reader) {
+        return transaction.readCached(key.element(generation, from), end(to), rank, countMax, reader);
+    }
+
+    /// Number of elements in a range; -1 unless they are cached.
+    long cachedCount(byte[] from, byte[] to) {
+        return transaction.countCached(key.element(generation, from), end(to));
+    }
+
+    /// Announces that [#cached] or [#cachedCount] had no answer for a range: see [Transaction#fill].
+    ///
+    /// @param first no element lies between `from` and this one
+    /// @param extent of the elements in the range
+    void fill(byte[] from, byte[] first, byte[] to, Extent extent) {
+        long bytes = extent.bytes() + extent.count() * CACHED_ROW_BYTES;
+        transaction.fill(key.element(generation, from), key.element(generation, first), end(to), bytes);
     }
 
     /// As [#range], but only the elements of one page, whose bytes are bounded. Empty only if the range is.
@@ -105,7 +138,7 @@ final class ElementRows {
             if (!page.rows().isEmpty() || page.next().isEmpty()) {
                 return page.rows().stream()
                         .limit(countMax)
-                        .map(ElementRows::element)
+                        .map(row -> element(row.key(), row.value()))
                         .toList();
             }
             start = page.next().get();
@@ -128,7 +161,7 @@ final class ElementRows {
         RowKey row = transaction.signposts().from(from);
         if (row == null || !isOurs(row)) return null;
         byte[] value = transaction.row(row).orElse(null);
-        if (value != null) return element(new Page.Row(row, value, value.length));
+        if (value != null) return element(row, value);
         transaction.signposts().remove(row);
         return null;
     }
@@ -142,7 +175,7 @@ final class ElementRows {
     Element successor(byte[] element) {
         RowKey row = transaction.successors().of(key.element(generation, element));
         byte[] value = row == null ? null : transaction.row(row).orElse(null);
-        return row == null || value == null ? null : element(new Page.Row(row, value, value.length));
+        return row == null || value == null ? null : element(row, value);
     }
 
     /// Remembers that an element was added behind another one: see [#successor]. Called when the write has taken
@@ -171,7 +204,7 @@ final class ElementRows {
             int index = (int) Long.remainderUnsigned(choice, draws.size());
             RowKey row = draws.get(index);
             byte[] value = transaction.row(row).orElse(null);
-            if (value != null) return element(new Page.Row(row, value, value.length));
+            if (value != null) return element(row, value);
             draws.set(index, draws.getLast());
             draws.removeLast();
         }
@@ -197,9 +230,12 @@ final class ElementRows {
         }
     }
 
-    private static Element element(Page.Row row) {
-        byte[] bytes = row.key().bytes();
-        return new Element(Arrays.copyOfRange(bytes, Key.ELEMENT_PREFIX, bytes.length), row.value());
+    static Element element(RowReader.Row row) {
+        return new Element(row.key(Key.ELEMENT_PREFIX), row.value());
+    }
+
+    private static Element element(RowKey row, byte[] value) {
+        return new Element(Arrays.copyOfRange(row.bytes(), Key.ELEMENT_PREFIX, row.bytes().length), value);
     }
 
     /// The next bytes in order: nothing lies between.

@@ -4,6 +4,7 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.store.RowReader;
 import io.quorate.core.store.TooLargeException;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.ByteSink;
@@ -303,7 +304,7 @@ public final class Members {
     private List<Member> stored() {
         if (few != null) return Collections.unmodifiableList(few);
         transaction.requireReadable(head.bytes());
-        return members(rows().range(NO_BYTES, end(), (int) Math.min(Integer.MAX_VALUE, count() + 1)));
+        return rows().range(NO_BYTES, end(), (int) Math.min(Integer.MAX_VALUE, count() + 1), Members::member);
     }
 
     /// Where the rows of the members end.
@@ -341,7 +342,18 @@ public final class Members {
     public Member any(long random, long choice) {
         if (count() == 0) throw new IllegalStateException("no member to pick from");
         if (few != null) return few.get((int) Long.remainderUnsigned(choice, few.size()));
+        Member cached = cachedAny(choice);
+        if (cached != null) return cached;
+        rows().fill(NO_BYTES, NO_BYTES, end(), head.extent());
         return oneOf(near(random, (int) Math.min(count(), PICKED_FROM)), choice);
+    }
+
+    /// A member by a random rank; null unless all members are cached. Otherwise the cached ones would be favoured.
+    private @Nullable Member cachedAny(long choice) {
+        if (rows().cachedCount(NO_BYTES, end()) < 0) return null;
+        List<Member> found =
+                rows().cached(NO_BYTES, end(), Long.remainderUnsigned(choice, count()), 1, Members::member);
+        return found == null ? null : found.getFirst();
     }
 
     /// As [#any], but for a hash that may [hide][#hidesSome] fields.
@@ -514,6 +526,10 @@ public final class Members {
         List<Member> members = new ArrayList<>(elements.size());
         for (Element element : elements) members.add(member(element));
         return members;
+    }
+
+    private static Member member(RowReader.Row row) {
+        return new Member(row.key(Key.ELEMENT_PREFIX + Places.BYTES), row.value());
     }
 
     private static Member member(Element element) {

@@ -11,7 +11,7 @@ final class Places {
     /// Bits of a place.
     static final int BITS = 48;
 
-    private static final int BYTES = BITS / 8;
+    static final int BYTES = BITS / 8;
     private static final long END = 1L << BITS;
     /// The last place.
     static final long LAST = END - 1;
@@ -25,7 +25,10 @@ final class Places {
 
     /// The element key of a name.
     static byte[] element(byte[] prefix, byte[] name) {
-        return ElementRows.join(at(prefix, KeyHash.of(name) & END - 1), name);
+        byte[] element = Arrays.copyOf(prefix, prefix.length + BYTES + name.length);
+        put(KeyHash.of(name), element, prefix.length);
+        System.arraycopy(name, 0, element, prefix.length + BYTES, name.length);
+        return element;
     }
 
     /// The name that a row belongs to.
@@ -36,8 +39,12 @@ final class Places {
     /// A place as bytes in the same order.
     static byte[] bytes(long place) {
         byte[] bytes = new byte[BYTES];
-        for (int i = 0; i < BYTES; i++) bytes[i] = (byte) (place >>> BITS - 8 - 8 * i);
+        put(place, bytes, 0);
         return bytes;
+    }
+
+    private static void put(long place, byte[] bytes, int at) {
+        for (int i = 0; i < BYTES; i++) bytes[at + i] = (byte) (place >>> BITS - 8 - 8 * i);
     }
 
     /// The elements from a place. Those that share a place are never parted: a cursor cannot point between them.

@@ -1,5 +1,7 @@
 package io.quorate.core.collection;
 
+import io.quorate.core.store.Key;
+import io.quorate.core.store.RowReader;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.Arrays;
@@ -33,7 +35,9 @@ import org.jspecify.annotations.Nullable;
 /// one.
 final class RankIndex {
     static final byte[] ELEMENTS = {2};
-    private static final byte[] BUCKETS = {3};
+    /// The level behind the elements, and so their end.
+    static final byte[] BUCKETS = {3};
+
     private static final byte[] GROUPS = {4};
     /// The end of the order: no score is that high.
     private static final byte[] END = Scored.bytes(-1);
@@ -123,10 +127,12 @@ final class RankIndex {
             for (Span before : spans(BUCKETS, group.first(), order)) count += before.count();
         }
         if (!bucket.beginsBefore(order)) return count;
+        byte[] from = in(ELEMENTS, bucket.first());
+        long cached = rows.cachedCount(from, in(ELEMENTS, order));
+        if (cached >= 0) return count + cached;
         // The bound keeps the search from skipping rows that were deleted behind the last element.
-        int countMax = (int) bucket.count();
         return count
-                + rows.range(in(ELEMENTS, bucket.first()), in(ELEMENTS, order), countMax)
+                + rows.range(from, in(ELEMENTS, order), (int) bucket.count(), _ -> 0)
                         .size();
     }
 
@@ -143,8 +149,13 @@ final class RankIndex {
         Place group = reach(GROUPS, NO_BYTES, rank);
         Place bucket = reach(BUCKETS, group.span().first(), group.left());
         int left = (int) bucket.left();
-        List<Element> found = rows.range(in(ELEMENTS, bucket.span().first()), behindLevel(ELEMENTS), left + 1);
-        return out(found.get(left).key());
+        byte[] from = in(ELEMENTS, bucket.span().first());
+        List<byte[]> cached = rows.cached(from, BUCKETS, left, 1, RankIndex::order);
+        return (cached == null ? rows.range(from, BUCKETS, left + 1, RankIndex::order) : cached).getLast();
+    }
+
+    private static byte[] order(RowReader.Row element) {
+        return element.key(Key.ELEMENT_PREFIX + ELEMENTS.length);
     }
 
     /// A range that contains a rank.

@@ -1,6 +1,5 @@
 package io.quorate.core.collection;
 
-import java.util.Arrays;
 import java.util.List;
 
 /// A sorted set in memory.
@@ -19,15 +18,7 @@ public final class RankedList implements Ranked {
 
     @Override
     public long countBelow(Bound bound) {
-        int low = 0;
-        int high = members.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            boolean isBelow = Arrays.compareUnsigned(members.get(middle).order(), bound.order()) < 0;
-            if (isBelow) low = middle + 1;
-            else high = middle;
-        }
-        return low;
+        return bound.countBelow(members);
     }
 
     @Override

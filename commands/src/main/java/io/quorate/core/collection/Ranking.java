@@ -3,6 +3,7 @@ package io.quorate.core.collection;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.store.RowReader;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -352,11 +353,17 @@ public final class Ranking implements Ranked {
     /// Number of members in front of a bound, which is also the rank of the first member behind it.
     @Override
     public long countBelow(Bound bound) {
-        byte[] order = bound.order();
-        if (few == null) return index().countBelow(order, count());
-        int below = 0;
-        while (below < few.size() && Arrays.compareUnsigned(few.get(below).order(), order) < 0) below++;
-        return below;
+        if (few != null) return bound.countBelow(few);
+        long cached = rows().cachedCount(RankIndex.ELEMENTS, ElementRows.join(RankIndex.ELEMENTS, bound.order()));
+        if (cached >= 0) return cached;
+        fill();
+        return index().countBelow(bound.order(), count());
+    }
+
+    /// Has the order of a set whose ranks are often asked for cached, piece by piece.
+    private void fill() {
+        byte[] first = ElementRows.join(RankIndex.ELEMENTS, index().first());
+        rows().fill(RankIndex.ELEMENTS, first, RankIndex.BUCKETS, head.extent());
     }
 
     /// Members in order.
@@ -369,16 +376,18 @@ public final class Ranking implements Ranked {
         if (from >= to) return List.of();
         if (few != null) return List.copyOf(few.subList((int) from, (int) to));
         if (to - from == count()) transaction.requireReadable(head.bytes());
-        byte[] first = ElementRows.join(RankIndex.ELEMENTS, index().at(from));
-        if (to - from == 1) {
-            transaction.countRead(first.length);
-            return List.of(scored(first));
-        }
         int wanted = (int) Math.min(Integer.MAX_VALUE, to - from);
-        byte[] end = {(byte) (RankIndex.ELEMENTS[0] + 1)};
-        List<Scored> found = new ArrayList<>();
-        for (Element element : rows().range(first, end, wanted)) found.add(scored(element.key()));
-        return found;
+        List<Scored> cached = rows().cached(RankIndex.ELEMENTS, RankIndex.BUCKETS, from, wanted, Ranking::scored);
+        if (cached != null) return cached;
+        // The index names the front of a queue, and a walk through the set would not read the cache again.
+        if (from > 0 && wanted <= COUNTED_TOGETHER_MAX) fill();
+        byte[] first = index().at(from);
+        if (wanted > 1)
+            return rows().range(
+                            ElementRows.join(RankIndex.ELEMENTS, first), RankIndex.BUCKETS, wanted, Ranking::scored);
+        transaction.countRead(RankIndex.ELEMENTS.length + first.length);
+        return List.of(
+                new Scored(Arrays.copyOfRange(first, Scored.SCORE_BYTES, first.length), Scored.scoreOf(first, 0)));
     }
 
     /// The first members of a range, at most as many as fit into a portion.
@@ -390,9 +399,9 @@ public final class Ranking implements Ranked {
         return range(from, Math.min(to, from + head.portion(countMax)));
     }
 
-    private static Scored scored(byte[] row) {
-        byte[] member = Arrays.copyOfRange(row, 1 + Scored.SCORE_BYTES, row.length);
-        return new Scored(member, Scored.scoreOf(row, 1));
+    private static Scored scored(RowReader.Row row) {
+        int order = Key.ELEMENT_PREFIX + RankIndex.ELEMENTS.length;
+        return new Scored(row.key(order + Scored.SCORE_BYTES), Scored.scoreOf(row.keyBytes(), row.keyFrom() + order));
     }
 
     /// Writes the head if anything has changed; deletes the key if no members are left.

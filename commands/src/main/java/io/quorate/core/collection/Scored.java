@@ -1,11 +1,16 @@
 package io.quorate.core.collection;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /// A member of a sorted set with its score. Members are ordered by score, then by bytes.
 public record Scored(byte[] member, double score) implements Comparable<Scored> {
     /// Bytes of a score in [#order()].
     static final int SCORE_BYTES = Long.BYTES;
+
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     @Override
     public int compareTo(Scored other) {
@@ -48,13 +53,11 @@ public record Scored(byte[] member, double score) implements Comparable<Scored> 
 
     static byte[] bytes(long value) {
         byte[] bytes = new byte[Long.BYTES];
-        for (int i = 0; i < Long.BYTES; i++) bytes[i] = (byte) (value >>> 56 - 8 * i);
+        LONG.set(bytes, 0, value);
         return bytes;
     }
 
     static long number(byte[] bytes, int from) {
-        long value = 0;
-        for (int i = from; i < from + Long.BYTES; i++) value = value << 8 | bytes[i] & 0xff;
-        return value;
+        return (long) LONG.get(bytes, from);
     }
 }

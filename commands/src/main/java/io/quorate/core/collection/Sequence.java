@@ -3,6 +3,7 @@ package io.quorate.core.collection;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.NotResidentException;
+import io.quorate.core.store.RowReader;
 import io.quorate.core.store.TooLargeException;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.ByteSink;
@@ -106,12 +107,10 @@ public final class Sequence {
         if (few != null) return List.copyOf(few.subList((int) from, (int) to));
         if (to - from == 1) return List.of(get(from));
         if (to - from == count()) transaction.requireReadable(bytes());
-        List<byte[]> found = new ArrayList<>();
         int wanted = (int) Math.min(Integer.MAX_VALUE, to - from);
-        List<Element> elements =
-                rows().range(element(from), element(to), wanted, element(from - MOVED_MAX), element(to + MOVED_MAX));
-        for (Element each : elements) found.add(each.value());
-        return found;
+        byte[] widerFrom = element(from - MOVED_MAX);
+        return rows().range(
+                        element(from), element(to), wanted, widerFrom, element(to + MOVED_MAX), RowReader.Row::value);
     }
 
     /// The first elements of a range, at most as many as fit into a portion.

@@ -2,6 +2,7 @@ package io.quorate.core.collection;
 
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.RowReader;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -145,11 +146,11 @@ public final class StreamEntries {
         if (count == 0 || countMax == 0 || to.isBelow(start)) return List.of();
         if (countMax >= count && start.equals(first) && !to.isBelow(last)) transaction.requireReadable(bytes);
         byte[] end = to.equals(StreamId.MAX) ? NODE : to.next().behind(ENTRY);
-        List<StreamEntry> found = new ArrayList<>();
-        for (Element each : rows.range(start.behind(ENTRY), end, (int) Math.min(countMax, Integer.MAX_VALUE))) {
-            found.add(StreamEntry.of(StreamId.atEnd(each.key()), each.value()));
-        }
-        return found;
+        return rows.range(start.behind(ENTRY), end, (int) Math.min(countMax, Integer.MAX_VALUE), StreamEntries::entry);
+    }
+
+    private static StreamEntry entry(RowReader.Row row) {
+        return StreamEntry.of(StreamId.atEnd(row.key(Key.ELEMENT_PREFIX)), row.value());
     }
 
     /// Some entries of a range, in order.

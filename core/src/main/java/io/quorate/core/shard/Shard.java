@@ -199,7 +199,11 @@ public final class Shard {
 
     private PartitionContext storageOver(OrderedStore store, Rules rules) {
         var memory = new RowMemory(
-                config.rowCacheBytesMax(), env.cacheBlocks(), config.readBytesMax(), config.writeBytesMax());
+                config.rowCacheBytesMax(),
+                env.cacheBlocks(),
+                config.rangeBytesMax(),
+                config.readBytesMax(),
+                config.writeBytesMax());
         memory.limitRows(config.readRowsMax());
         var backpressure = new Backpressure(env, memory, log, feed, () -> partitions, config.backlogBytesMax());
         var witnesses = new Witnesses(config.readBytesMax() / WITNESSES_SHARE);

@@ -14,6 +14,7 @@ import java.time.Duration;
 /// @param readBytesMax most bytes of rows that a command may read
 /// @param writeBytesMax most bytes of rows that a command may write
 /// @param readRowsMax most rows that are fetched for a command
+/// @param spareRangeBytes heap that the node can spare for the cache of ranges; see [#rangeBytesMax()]
 public record ShardConfig(
         Durability durability,
         long rowCacheBytesMax,
@@ -22,7 +23,8 @@ public record ShardConfig(
         Duration bufferedSyncInterval,
         long readBytesMax,
         long writeBytesMax,
-        long readRowsMax) {
+        long readRowsMax,
+        long spareRangeBytes) {
     /// So many rows may be read, however few bytes.
     private static final long READ_ROWS_LEAST = 100_000;
 
@@ -48,7 +50,8 @@ public record ShardConfig(
                 flushEveryBytes,
                 bufferedSyncInterval,
                 RowMemory.COMMAND_BYTES_MAX,
-                RowMemory.COMMAND_BYTES_MAX);
+                RowMemory.COMMAND_BYTES_MAX,
+                0);
     }
 
     /// A configuration in which the objects of a command's rows may take as much memory as their bytes.
@@ -59,7 +62,8 @@ public record ShardConfig(
             long flushEveryBytes,
             Duration bufferedSyncInterval,
             long readBytesMax,
-            long writeBytesMax) {
+            long writeBytesMax,
+            long spareRangeBytes) {
         this(
                 durability,
                 rowCacheBytesMax,
@@ -68,7 +72,13 @@ public record ShardConfig(
                 bufferedSyncInterval,
                 readBytesMax,
                 writeBytesMax,
-                Math.max(READ_ROWS_LEAST, readBytesMax / Fetched.ROW_BYTES));
+                Math.max(READ_ROWS_LEAST, readBytesMax / Fetched.ROW_BYTES),
+                spareRangeBytes);
+    }
+
+    /// Heap for the cache of ranges, bytes.
+    public long rangeBytesMax() {
+        return Math.max(spareRangeBytes, RowMemory.rangeBytesMax(readBytesMax));
     }
 
     /// The same configuration with another `readBytesMax`.
@@ -81,7 +91,8 @@ public record ShardConfig(
                 bufferedSyncInterval,
                 bytesMax,
                 writeBytesMax,
-                readRowsMax);
+                readRowsMax,
+                spareRangeBytes);
     }
 
     /// The same configuration with another `writeBytesMax`.
@@ -94,7 +105,8 @@ public record ShardConfig(
                 bufferedSyncInterval,
                 readBytesMax,
                 bytesMax,
-                readRowsMax);
+                readRowsMax,
+                spareRangeBytes);
     }
 
     public ShardConfig {

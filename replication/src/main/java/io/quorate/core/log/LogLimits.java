@@ -11,8 +11,7 @@ package io.quorate.core.log;
 /// @param viewBytesMax most payload bytes that a log keeps in memory behind the last entry of a snapshot that is being
 ///     sent. The receiver needs these entries next; beyond this bound it needs another snapshot instead. The
 ///     [Backlogs] of all logs of a shard may be twice as large together. Writes wait once so much was appended during
-/// one
-///     flush of the store
+///     one flush of the store
 public record LogLimits(int appendBytesMax, int windowBytesMax, int chunkBytesMax, long viewBytesMax) {
     /// Defaults of a node.
     public static final LogLimits DEFAULT = new LogLimits(256 << 10, 4 << 20);

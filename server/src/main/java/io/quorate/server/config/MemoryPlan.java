@@ -63,6 +63,14 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
     /// The part of the memory for RocksDB's indexes: on the smallest node, those of some 18 million small rows.
     private static final int INDEX_SHARE = 16;
 
+    /// Cached ranges get a part of the heap above that which requests of the largest size may fill.
+    private static final long TIGHT_HEAP_BYTES = 384 * MIB;
+
+    private static final int RANGE_SHARE = 8;
+
+    /// Most memory of cached ranges. Their rows are counted in 31 bits.
+    private static final long RANGE_BYTES_MAX = 8_192 * MIB;
+
     /// Heap below which a shard, with its buffers, leaves too little for requests.
     private static final long SHARD_HEAP_BYTES_NEEDED = 32 * MIB;
 
@@ -149,7 +157,7 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
                 "scripts",
                 fitted.get(Keys.SCRIPTS_MEMORY_BYTES),
                 "range-cache",
-                RowMemory.rangeBytesMax(readBytesMax()));
+                rangeBytesMax());
     }
 
     /// The sum of the shares that lie on the heap. The cache of ranges counts as on a node alone, where it is largest.
@@ -157,7 +165,17 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
         return fitted.get(Keys.ROWS_BACKLOG_BYTES)
                 + fitted.get(Keys.CLIENTS_BYTES_MAX)
                 + 3 * fitted.get(Keys.PROTO_MAX_BULK_LEN)
-                + RowMemory.rangeBytesMax(readBytesMax());
+                + rangeBytesMax()
+                + RowMemory.hotBytesMax(rangeBytesMax());
+    }
+
+    private long rangeBytesMax() {
+        return Math.max(spareRangeBytes(), RowMemory.rangeBytesMax(readBytesMax()));
+    }
+
+    /// The heap for the cached ranges of all shards, where it exceeds the least that each shard gets.
+    public long spareRangeBytes() {
+        return Math.clamp((heapBytes - TIGHT_HEAP_BYTES) / RANGE_SHARE, 0, RANGE_BYTES_MAX);
     }
 
     private void warn(Configuration fitted) {

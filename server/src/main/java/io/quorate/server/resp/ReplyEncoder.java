@@ -23,8 +23,8 @@ public final class ReplyEncoder {
     private static final byte[] NO_BYTES = new byte[0];
     private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.ISO_8859_1);
     private static final int LINE_END = '\r' << Byte.SIZE | '\n';
-    /// Room for the type, the digits of a long with a sign, and the line end.
-    private static final int HEADER_BYTES_MAX = 24;
+    /// Room for the digits of a long with a sign as a bulk string.
+    private static final int HEADER_BYTES_MAX = 28;
 
     private final Deque<Reply> waiting = new ArrayDeque<>();
     /// The arrays that are partly written, the innermost first.
@@ -91,9 +91,7 @@ public final class ReplyEncoder {
             if (owesLineEnd) {
                 writeRest(out, end - out.writerIndex());
             } else if (!open.isEmpty()) {
-                Iterator<Reply> innermost = open.peek();
-                if (innermost.hasNext()) begin(innermost.next(), out, end);
-                else open.pop();
+                writeElements(open.peek(), out, end);
             } else if (isLast) {
                 isClosing = true;
             } else {
@@ -114,6 +112,17 @@ public final class ReplyEncoder {
             waitingBytes = 0;
             currentBytes = 0;
         }
+    }
+
+    /// Writes elements of the innermost array, up to one that is not a whole bulk string.
+    private void writeElements(Iterator<Reply> elements, ByteBuf out, int end) {
+        while (elements.hasNext()) {
+            Reply next = elements.next();
+            if (next instanceof Reply.Bulk value && writeWhole(value, out, end)) continue;
+            begin(next, out, end);
+            return;
+        }
+        open.pop();
     }
 
     private void begin(Reply reply, ByteBuf out, int end) {
@@ -148,6 +157,7 @@ public final class ReplyEncoder {
                 byte[] bytes = shared.encoded(ReplyEncoder::encode);
                 beginBytes(bytes, 0, bytes.length, out, end);
             }
+            case Reply.Real(double value) when RealText.isInteger(value) -> writeReal((long) value, out);
             case Reply.Real real -> writeReal(RealText.of(real.value()), out);
             case Reply.Decimal decimal -> writeReal(decimal.text(), out);
             case Reply.Bool bool -> writeBool(bool.value(), out);
@@ -271,6 +281,15 @@ public final class ReplyEncoder {
         out.writeShort(LINE_END);
     }
 
+    private void writeReal(long number, ByteBuf out) {
+        int at = fillHeader(',', number);
+        if (!isThree()) {
+            int length = HEADER_BYTES_MAX - Short.BYTES - ++at;
+            at = fillHeader('$', length, at);
+        }
+        out.writeBytes(header, at, HEADER_BYTES_MAX - at);
+    }
+
     private void writeReal(String text, ByteBuf out) {
         if (isThree()) {
             writeLine(',', text, out);
@@ -293,7 +312,12 @@ public final class ReplyEncoder {
 
     /// Puts a line at the end of [#header], and returns its start.
     private int fillHeader(char type, long number) {
-        int at = HEADER_BYTES_MAX;
+        return fillHeader(type, number, HEADER_BYTES_MAX);
+    }
+
+    /// As above, in front of an index.
+    private int fillHeader(char type, long number, int end) {
+        int at = end;
         header[--at] = '\n';
         header[--at] = '\r';
         // Counts below zero, because the smallest long has no positive counterpart.

@@ -45,14 +45,14 @@ class MemoryPlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"320, 4", "2048, 16", "262144, 16"})
-    void theCacheOfRangesCountsTowardsTheHeap(long memoryMib, long rangeMib) {
+    @CsvSource({"320, 4", "1280, 16", "2560, 80", "262144, 464"})
+    void theCachesOfRangesAndOfLongValuesCountTowardsTheHeap(long memoryMib, long rangeMib) {
         Configuration given = Configuration.defaults()
                 .with(Keys.ROWS_BACKLOG_BYTES, 10 * MIB)
                 .with(Keys.CLIENTS_BYTES_MAX, 60 * MIB)
                 .with(Keys.PROTO_MAX_BULK_LEN, 10 * MIB);
 
-        assertThat(of(memoryMib).wantedHeapBytes(given)).isEqualTo((100 + rangeMib) * MIB);
+        assertThat(of(memoryMib).wantedHeapBytes(given)).isEqualTo((100 + rangeMib + rangeMib / 4) * MIB);
     }
 
     @Test

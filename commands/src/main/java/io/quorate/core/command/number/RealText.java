@@ -14,11 +14,16 @@ public final class RealText {
 
     private RealText() {}
 
+    /// True if the text is that of the value as a `long`.
+    public static boolean isInteger(double value) {
+        return Math.abs(value) <= INTEGER_MAX && Double.compare(value, (double) (long) value) == 0;
+    }
+
     public static String of(double value) {
         if (Double.isNaN(value)) return "nan";
         if (Double.isInfinite(value)) return value > 0 ? "inf" : "-inf";
         if (value == 0) return 1 / value < 0 ? "-0" : "0";
-        if (Math.abs(value) <= INTEGER_MAX && value == Math.rint(value)) return Long.toString((long) value);
+        if (isInteger(value)) return Long.toString((long) value);
         BigDecimal exact = GrisuDigits.of(Math.abs(value));
         String digits = exact.unscaledValue().toString();
         String sign = value < 0 ? "-" : "";

@@ -31,16 +31,28 @@ public final class Scores {
     ///
     /// @return null if the bytes are not a valid score
     public static @Nullable Double parse(byte[] bytes) {
-        // Most scores are: a pattern costs ten times as much.
-        if (bytes.length <= EXACT_DIGITS_MAX && Numbers.isInteger(bytes, 0, bytes.length)) {
-            return (double) Numbers.integer(bytes, 0, bytes.length);
-        }
+        Double usual = parseUsual(bytes);
+        if (usual != null) return usual;
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
-        if (isPlain(bytes)) return Double.valueOf(text);
         Double value = parse(text);
         if (value == null || INFINITE.matcher(text).matches()) return value;
         boolean isOutOfRange = value.isInfinite() || value == 0 && hasOtherDigitThanZero(text);
         return isOutOfRange ? null : value;
+    }
+
+    /// Parses the forms that most scores and bounds have, for which a pattern would cost ten times as much.
+    ///
+    /// @return null for any other form
+    private static @Nullable Double parseUsual(byte[] bytes) {
+        if (bytes.length <= EXACT_DIGITS_MAX && Numbers.isInteger(bytes, 0, bytes.length)) {
+            return (double) Numbers.integer(bytes, 0, bytes.length);
+        }
+        String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        return switch (text) {
+            case "+inf", "inf" -> Double.POSITIVE_INFINITY;
+            case "-inf" -> Double.NEGATIVE_INFINITY;
+            default -> isPlain(bytes) ? Double.valueOf(text) : null;
+        };
     }
 
     /// True for digits with at most one point and a minus sign, such as a time in seconds.
@@ -59,6 +71,8 @@ public final class Scores {
     /// Parses a score as the bound of a range, where Redis accepts any result of `strtod`: empty text is 0, and a
     /// number out of range becomes infinite or 0.
     public static @Nullable Double parseLoosely(byte[] bytes) {
+        Double usual = parseUsual(bytes);
+        if (usual != null) return usual;
         String text = new String(bytes, StandardCharsets.ISO_8859_1).stripLeading();
         return text.isEmpty() ? Double.valueOf(0) : parse(text);
     }

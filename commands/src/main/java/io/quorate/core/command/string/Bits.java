@@ -25,6 +25,7 @@ import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class Bits {
     private static final byte[] NO_BYTES = new byte[0];
     private static final int FULL = 0xff;
+
+    /// Bytes that `BITPOS` reads first.
+    private static final int SEARCHED_BYTES_MIN = 128;
 
     /// Longest value that setting a bit may create, bytes.
     private final long valueBytesMax;
@@ -166,9 +170,14 @@ public final class Bits {
             return (int) (from / 8);
         }
 
-        /// The bytes that contain the range.
-        byte[] in(Blocks value) {
-            return value.read(firstByte(), (int) ((to + 7) / 8) - firstByte());
+        /// The index behind the last byte with bits of the range.
+        int endByte() {
+            return (int) ((to + 7) / 8);
+        }
+
+        /// Number of a byte's bits that are set, but lie outside the range.
+        int countOutside(Blocks value, int index) {
+            return maskAt(index) == FULL ? 0 : Integer.bitCount(value.read(index, 1)[0] & ~maskAt(index) & FULL);
         }
 
         /// Mask of a byte's bits that are in the range.
@@ -206,10 +215,11 @@ public final class Bits {
         // As in Redis, only `BITCOUNT` compares two negative ends before they are resolved.
         if (start < 0 && end < 0 && start > end) return Reply.ZERO;
         Range range = range(start, end, isInBits, value.length());
-        byte[] bytes = range.in(value);
-        long count = 0;
-        for (int i = 0; i < bytes.length; i++)
-            count += Integer.bitCount(bytes[i] & range.maskAt((long) range.firstByte() + i));
+        if (range.from() == range.to()) return Reply.ZERO;
+        int first = range.firstByte();
+        int last = range.endByte() - 1;
+        long count = value.bitCount(first, last + 1 - first) - range.countOutside(value, first);
+        if (last > first) count -= range.countOutside(value, last);
         return Reply.integer(count);
     }
 
@@ -226,14 +236,25 @@ public final class Bits {
         if (!execution.transaction().exists(key)) return Reply.integer(bit == 1 ? -1 : 0);
         Range range = range(start, end, isInBits, value.length());
         if (range.from() == range.to()) return Reply.integer(-1);
-        byte[] bytes = range.in(value);
-        for (int i = 0; i < bytes.length; i++) {
-            long index = (long) range.firstByte() + i;
-            int found = (bit == 1 ? bytes[i] : ~bytes[i]) & range.maskAt(index);
-            if (found != 0) return Reply.integer(8 * index + Integer.numberOfLeadingZeros(found) - 24);
+        // Most searches end early, and each piece that is not in memory has the command run again.
+        for (long from = range.firstByte(), size = SEARCHED_BYTES_MIN;
+                from < range.endByte();
+                from += size, size *= 8) {
+            byte[] bytes = value.read((int) from, (int) Math.min(size, range.endByte() - from));
+            for (int i = nextOther(bytes, 0, bit); i < bytes.length; i = nextOther(bytes, i + 1, bit)) {
+                int found = (bit == 1 ? bytes[i] : ~bytes[i]) & range.maskAt(from + i);
+                if (found != 0) return Reply.integer(8 * (from + i) + Integer.numberOfLeadingZeros(found) - 24);
+            }
         }
         // A value counts as followed by zeros, unless the request names an end.
         return Reply.integer(bit == 0 && !hasEnd ? 8L * value.length() : -1);
+    }
+
+    /// The index of the next byte that has a bit of some value; the length if there is none.
+    private static int nextOther(byte[] bytes, int from, long bit) {
+        if (from == bytes.length || bytes[from] != (bit == 1 ? 0 : -1)) return from;
+        int equal = Arrays.mismatch(bytes, from, bytes.length - 1, bytes, from + 1, bytes.length);
+        return equal < 0 ? bytes.length : from + 1 + equal;
     }
 
     private static Reply combine(Execution execution) {

@@ -1,6 +1,9 @@
 package io.quorate.core.command.string;
 
 import io.quorate.core.command.Refusal;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +42,10 @@ final class HyperLogLog {
     private static final int SHORT_RUN_MAX = 64;
     private static final int EQUAL_RUN_MAX = 4;
 
+    private static final long UPPER_BITS = 0x8080808080808080L;
+    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
     private static final long SEED = 0xadc83b19L;
     /// 1 / (2 ln 2).
     private static final double ALPHA = 0.7213475204444817;
@@ -55,7 +62,7 @@ final class HyperLogLog {
         var read = new HyperLogLog();
         read.isDense = value[offset + 4] == DENSE;
         if (read.isDense) {
-            for (int i = 0; i < REGISTERS; i++) read.registers[i] = (byte) register(value, offset + HEADER, i);
+            read.readDense(value, offset + HEADER);
         } else {
             read.readRuns(value, offset + HEADER, offset + length);
         }
@@ -78,6 +85,14 @@ final class HyperLogLog {
         return header[4] == DENSE;
     }
 
+    /// Four registers lie in three bytes, the lowest bits first.
+    private void readDense(byte[] value, int from) {
+        for (int i = 0, at = from; i < REGISTERS; i += 4, at += 3) {
+            int bits = value[at] & 0xff | (value[at + 1] & 0xff) << 8 | (value[at + 2] & 0xff) << 16;
+            INT.set(registers, i, bits & 0x3f | bits << 2 & 0x3f00 | bits << 4 & 0x3f0000 | bits << 6 & 0x3f000000);
+        }
+    }
+
     private void readRuns(byte[] value, int from, int end) {
         int register = 0;
         for (int at = from; at < end; at++) {
@@ -94,7 +109,7 @@ final class HyperLogLog {
                 run = ((code & 0x3f) << 8 | value[at] & 0xff) + 1;
             }
             if (run > REGISTERS - register) throw corrupted();
-            Arrays.fill(registers, register, register + run, (byte) height);
+            if (height > 0) Arrays.fill(registers, register, register + run, (byte) height);
             register += run;
         }
         if (register < REGISTERS) throw corrupted();
@@ -132,7 +147,13 @@ final class HyperLogLog {
 
     /// Counts what another estimate has counted.
     void add(HyperLogLog other) {
-        for (int i = 0; i < REGISTERS; i++) raise(i, other.registers[i]);
+        for (int i = 0; i < REGISTERS; i += Long.BYTES) {
+            long own = (long) LONG.get(registers, i);
+            long others = (long) LONG.get(other.registers, i);
+            // A register has six bits, so eight are compared at once: an upper bit stays where the own one is not less.
+            long isOwn = (((own | UPPER_BITS) - others & UPPER_BITS) >>> 7) * 0xff;
+            LONG.set(registers, i, own & isOwn | others & ~isOwn);
+        }
         isDense |= other.isDense;
     }
 
@@ -162,7 +183,12 @@ final class HyperLogLog {
     /// HyperLogLog sketches".
     long count() {
         int[] counts = new int[REGISTER_MAX + 1];
-        for (byte register : registers) counts[register]++;
+        for (int i = 0; i < REGISTERS; i += Long.BYTES) {
+            long eight = (long) LONG.get(registers, i);
+            if (eight == 0) continue;
+            for (int bit = 0; bit < Long.SIZE; bit += Byte.SIZE) counts[(int) (eight >>> bit) & REGISTER_MAX]++;
+        }
+        counts[0] += REGISTERS - Arrays.stream(counts).sum();
         double sum = REGISTERS * tau((REGISTERS - counts[RUN_BITS + 1]) / (double) REGISTERS);
         for (int height = RUN_BITS; height >= 1; height--) sum = (sum + counts[height]) / 2;
         sum += REGISTERS * sigma(counts[0] / (double) REGISTERS);
@@ -220,12 +246,11 @@ final class HyperLogLog {
     private byte[] dense() {
         byte[] value = new byte[DENSE_BYTES];
         putHeader(value, DENSE);
-        for (int i = 0; i < REGISTERS; i++) {
-            int bit = i * REGISTER_BITS;
-            int at = HEADER + bit / 8;
-            int bits = registers[i] << bit % 8;
-            value[at] |= (byte) bits;
-            if (bit % 8 > 2) value[at + 1] |= (byte) (bits >> 8);
+        for (int i = 0, at = HEADER; i < REGISTERS; i += 4, at += 3) {
+            int bits = registers[i] | registers[i + 1] << 6 | registers[i + 2] << 12 | registers[i + 3] << 18;
+            value[at] = (byte) bits;
+            value[at + 1] = (byte) (bits >> 8);
+            value[at + 2] = (byte) (bits >> 16);
         }
         return value;
     }
@@ -238,9 +263,9 @@ final class HyperLogLog {
         for (int from = 0; from < REGISTERS; ) {
             int height = registers[from];
             if (height > SPARSE_REGISTER_MAX || end > HEADER + bytesMax) return null;
-            int runMax = height == 0 ? REGISTERS : EQUAL_RUN_MAX;
-            int run = 1;
-            while (run < runMax && from + run < REGISTERS && registers[from + run] == height) run++;
+            int last = height == 0 ? REGISTERS - 1 : Math.min(REGISTERS, from + EQUAL_RUN_MAX) - 1;
+            int equal = Arrays.mismatch(registers, from, last, registers, from + 1, last + 1);
+            int run = 1 + (equal < 0 ? last - from : equal);
             if (height > 0) {
                 value[end++] = (byte) (0x80 | height - 1 << 2 | run - 1);
             } else if (run <= SHORT_RUN_MAX) {
@@ -252,14 +277,6 @@ final class HyperLogLog {
             from += run;
         }
         return end > HEADER + bytesMax ? null : Arrays.copyOf(value, end);
-    }
-
-    /// A register among dense ones.
-    private static int register(byte[] bytes, int from, int index) {
-        int bit = index * REGISTER_BITS;
-        int at = from + bit / 8;
-        int upper = bit % 8 > 2 ? (bytes[at + 1] & 0xff) << 8 : 0;
-        return (upper | bytes[at] & 0xff) >> bit % 8 & REGISTER_MAX;
     }
 
     /// The place of a register in a dense value: the register lies in the byte there and the one behind.

@@ -123,11 +123,10 @@ public final class HyperLogLogs {
 
     private static Reply count(Execution execution) {
         if (execution.count() == 2) {
-            Head head = execution.readString(execution.key(1));
-            if (head == null) return Reply.ZERO;
-            HyperLogLog counted = of(head);
-            long stored = HyperLogLog.storedCount(head.row(), head.valueOffset());
-            return Reply.integer(stored >= 0 ? stored : counted.count());
+            Key key = execution.key(1);
+            Blocks value = execution.readBlocks(key);
+            if (!execution.transaction().exists(key)) return Reply.ZERO;
+            return Reply.integer(execution.transaction().derived(key.head(), () -> count(value)));
         }
         var all = new HyperLogLog();
         for (int place = 1; place < execution.count(); place++) {
@@ -135,6 +134,13 @@ public final class HyperLogLogs {
             if (head != null) all.add(of(head));
         }
         return Reply.integer(all.count());
+    }
+
+    private static long count(Blocks value) {
+        byte[] bytes = value.read(0, value.length());
+        HyperLogLog counted = HyperLogLog.of(bytes, 0, bytes.length);
+        long stored = HyperLogLog.storedCount(bytes, 0);
+        return stored >= 0 ? stored : counted.count();
     }
 
     private static Reply merge(Execution execution, Encodings encodings) {

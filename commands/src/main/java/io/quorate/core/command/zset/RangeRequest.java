@@ -7,8 +7,6 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.zset.ScoreRange.By;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /// A range of a sorted set with its options, as a command asks for it.
@@ -165,10 +163,6 @@ public final class RangeRequest {
 
     private Reply reply(Ranked ranked, ScoreRange range) {
         List<Scored> members = ranked.range(range.from(), range.to());
-        if (isReversed) {
-            members = new ArrayList<>(members);
-            Collections.reverse(members);
-        }
-        return SortedSets.reply(members, withScores);
+        return SortedSets.reply(isReversed ? members.reversed() : members, withScores);
     }
 }

@@ -1,0 +1,83 @@
+package io.quorate.core.store;
+
+import java.util.Arrays;
+
+/// Makes an object of a row, whose bytes may lie in a cache among those of other rows.
+@FunctionalInterface
+public interface RowReader<T> {
+    /// @param row valid only during the call
+    T read(Row row);
+
+    /// The key and the value of a row, as parts of arrays that must be neither changed nor kept.
+    final class Row {
+        private byte[] keyBytes = OrderedStore.ABSENT;
+        private int keyFrom;
+        private int keyTo;
+        private byte[] valueBytes = OrderedStore.ABSENT;
+        private int valueFrom;
+        private int valueTo;
+
+        /// True if the value is an array of its own, which never changes.
+        private boolean isValueShared;
+
+        /// Moves to a row of a page.
+        public Row at(Page.Row row) {
+            keyBytes = row.key().bytes();
+            keyFrom = 0;
+            keyTo = keyBytes.length;
+            valueBytes = row.value();
+            valueFrom = 0;
+            valueTo = valueBytes.length;
+            isValueShared = true;
+            return this;
+        }
+
+        /// Moves to a row whose value follows its key.
+        void at(byte[] bytes, int from, int middle, int to) {
+            keyBytes = bytes;
+            keyFrom = from;
+            keyTo = middle;
+            valueBytes = bytes;
+            valueFrom = middle;
+            valueTo = to;
+            isValueShared = false;
+        }
+
+        /// A copy of the key from an index on.
+        public byte[] key(int from) {
+            return Arrays.copyOfRange(keyBytes, keyFrom + from, keyTo);
+        }
+
+        /// The array with the key, which begins at [#keyFrom()].
+        public byte[] keyBytes() {
+            return keyBytes;
+        }
+
+        public int keyFrom() {
+            return keyFrom;
+        }
+
+        /// The value. It may be kept, but not changed.
+        public byte[] value() {
+            return isValueShared ? valueBytes : Arrays.copyOfRange(valueBytes, valueFrom, valueTo);
+        }
+
+        /// The array with the value, which begins at [#valueFrom()].
+        public byte[] valueBytes() {
+            return valueBytes;
+        }
+
+        public int valueFrom() {
+            return valueFrom;
+        }
+
+        public int valueLength() {
+            return valueTo - valueFrom;
+        }
+
+        /// Bytes of the key and the value.
+        int bytes() {
+            return keyTo - keyFrom + valueLength();
+        }
+    }
+}

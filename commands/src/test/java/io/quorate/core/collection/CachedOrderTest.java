@@ -1,0 +1,105 @@
+package io.quorate.core.collection;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.store.Head;
+import io.quorate.core.store.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The order of a collection that is asked often comes from the cache, and gives the answers of the rows.
+class CachedOrderTest {
+    private static final int COUNT = 2_000;
+
+    private final Shelf shelf = new Shelf();
+    private final Map<String, Double> expected = new TreeMap<>();
+
+    private static Scored scored(String name, double score) {
+        return new Scored(name.getBytes(US_ASCII), score);
+    }
+
+    private void fill() {
+        for (int i = 0; i < COUNT; i++) expected.put("m" + i, (double) (i % 500));
+        shelf.run((transaction, head) -> {
+            var ranking = new Ranking(transaction, shelf.key(), head, 16);
+            expected.forEach((name, score) -> ranking.put(name.getBytes(US_ASCII), score));
+            ranking.save();
+            return true;
+        });
+    }
+
+    private boolean isCached(Transaction transaction, Head head) {
+        var rows = new ElementRows(transaction, shelf.key(), head.generation());
+        return rows.cachedCount(RankIndex.ELEMENTS, RankIndex.BUCKETS) >= 0;
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void ranksAgreeWithAListWhileTheSetIsWrittenAndCached(long seed) {
+        fill();
+        var random = new SplittableRandom(seed);
+        int cachedSteps = 0;
+        for (int step = 0; step < 400; step++) {
+            String name = "m" + random.nextInt(2 * COUNT);
+            double score = random.nextInt(-step - 1, 600);
+            boolean puts = random.nextBoolean();
+            boolean writes = random.nextBoolean();
+            // A run that is not saved must leave no trace.
+            boolean isKept = random.nextInt(4) > 0;
+            Map<String, Double> seen = new TreeMap<>(expected);
+            if (writes && puts) seen.put(name, score);
+            if (writes && !puts) seen.remove(name);
+            List<Scored> all = new ArrayList<>();
+            seen.forEach((member, its) -> all.add(scored(member, its)));
+            var model = new RankedList(all);
+            Bound bound = Bound.after(scored(name, random.nextInt(-50, 650)));
+            int from = random.nextInt(all.size());
+            int to = Math.min(all.size(), from + 1 + random.nextInt(3) * random.nextInt(100));
+            boolean wasCached = shelf.run((transaction, head) -> {
+                var ranking = new Ranking(transaction, shelf.key(), head, 16);
+                if (writes && puts) ranking.put(name.getBytes(US_ASCII), score);
+                if (writes && !puts) ranking.remove(name.getBytes(US_ASCII));
+                assertThat(ranking.countBelow(bound)).isEqualTo(model.countBelow(bound));
+                assertThat(ranking.range(from, to)).isEqualTo(model.range(from, to));
+                ranking.save();
+                boolean is = head != null && isCached(transaction, head);
+                if (!isKept) transaction.refuse();
+                return is;
+            });
+            if (wasCached) cachedSteps++;
+            if (!isKept) continue;
+            expected.clear();
+            expected.putAll(seen);
+        }
+        assertThat(cachedSteps).isBetween(100, 395);
+    }
+
+    @Test
+    void aSingleWalkCachesNothing() {
+        shelf.run((transaction, head) -> {
+            var members = new Members(transaction, shelf.key(), Head.SET, head);
+            for (int i = 0; i < COUNT; i++) members.put(("m" + i).getBytes(US_ASCII), new byte[0]);
+            members.save();
+            return true;
+        });
+        long last = 0;
+        for (int i = 0; i < 50; i++) {
+            long place = last;
+            last = shelf.run((transaction, head) -> new Members(transaction, shelf.key(), Head.SET, head)
+                    .from(place, 20)
+                    .next());
+            boolean isCached = shelf.run((transaction, head) -> head != null
+                    && new ElementRows(transaction, shelf.key(), head.generation())
+                                    .cachedCount(Places.bytes(place), Places.bytes(place + 1))
+                            >= 0);
+            assertThat(isCached).isFalse();
+        }
+    }
+}
