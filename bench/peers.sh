@@ -1,4 +1,4 @@
-# Puts the stores of `./quorate bench headline` on the path. The script `quorate` sources this file.
+# Puts the stores of `./quorate bench headline` and `bench commands` on the path. The script `quorate` sources this file.
 #
 # micromamba fetches them from conda-forge, once. Without it, the path stays as it is, and the benchmark names what is
 # missing. Redis comes last, and so first on the path, because Valkey has a redis-server, too.

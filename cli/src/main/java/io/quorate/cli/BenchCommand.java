@@ -32,6 +32,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             HeadlineCommand.class,
             BenchCommand.Single.class,
+            CommandsCommand.class,
             BenchCommand.Cluster.class,
             BenchCommand.Applications.class,
             CoresCommand.class,

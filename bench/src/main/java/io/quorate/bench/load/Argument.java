@@ -4,7 +4,7 @@ package io.quorate.bench.load;
 public sealed interface Argument {
     /// The same bytes for every request: a command's name, a flag.
     ///
-    /// @param text ASCII
+    /// @param text one byte in each character (ISO 8859-1)
     record Literal(String text) implements Argument {}
 
     /// The key of this request, drawn from the run's [KeySpace].
@@ -15,6 +15,13 @@ public sealed interface Argument {
             this(0);
         }
     }
+
+    /// A prefix and twelve digits that follow from the number `n` of this request's key, so that several arguments can
+    /// name the same element: `(n * factor + offset) % count`.
+    ///
+    /// @param prefix ASCII
+    /// @param count 1 to 10^12
+    record Derived(String prefix, long factor, long offset, long count) implements Argument {}
 
     /// A token that no other request has, whatever the seed of the run. As in the Java client, a random
     /// number for the sender is followed by a counter; each has twelve digits.

@@ -33,6 +33,8 @@ final class RequestTemplate {
 
         record Member(int offset, long count) implements Hole {}
 
+        record Derived(int offset, Argument.Derived from) implements Hole {}
+
         record Token(int offset) implements Hole {}
 
         record Value(int offset, int bytes) implements Hole {}
@@ -62,13 +64,14 @@ final class RequestTemplate {
         for (Argument argument : request.arguments()) {
             switch (argument) {
                 case Argument.Literal(String text) -> {
-                    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+                    byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
                     header(out, '$', bytes.length);
                     out.writeBytes(bytes);
                 }
                 case Argument.Key(int step) -> found.add(new Hole.Key(numbered(out, keys.prefix()), step));
                 case Argument.Member(String prefix, long count) ->
                     found.add(new Hole.Member(numbered(out, prefix), count));
+                case Argument.Derived derived -> found.add(new Hole.Derived(numbered(out, derived.prefix()), derived));
                 case Argument.Token() ->
                     found.add(new Hole.Token(numbered(out, "0".repeat(KeySpace.DIGITS)) - KeySpace.DIGITS));
                 case Argument.Value(int bytes) -> {
@@ -99,6 +102,8 @@ final class RequestTemplate {
             switch (hole) {
                 case Hole.Key(int offset, int step) -> digits(out, start + offset, key + step);
                 case Hole.Member(int offset, long count) -> digits(out, start + offset, random.nextLong(count));
+                case Hole.Derived(int offset, Argument.Derived from) ->
+                    digits(out, start + offset, (key * from.factor() + from.offset()) % from.count());
                 case Hole.Token(int offset) -> {
                     digits(out, start + offset, tokenPrefix);
                     digits(out, start + offset + KeySpace.DIGITS, tokenCount++);

@@ -5,7 +5,8 @@
 /// server, and a slow server gets fewer requests (coordinated omission): the percentiles show the waiting time of such
 /// clients, not that of an open stream of users.
 ///
-/// [Turns] compares two loads on one server. [Access] gives a load TLS or a user.
+/// [Turns] compares two loads on one server. [Batches] times a given number of requests. [Access] gives a load TLS or a
+/// user.
 ///
 /// [RespConnection], [ReplySkipper] and [RequestTemplate] are independent of load generation, and suit any client that
 /// must keep many requests in flight.
