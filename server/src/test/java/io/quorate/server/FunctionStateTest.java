@@ -85,6 +85,48 @@ class FunctionStateTest {
         assertThat(client.ask(count(""), 1)).isEqualTo(":4");
     }
 
+    @Test
+    void aTransactionThatRunsAgainChangesTheFunctionsOnce() throws IOException {
+        client.ask("MULTI", "+OK");
+        client.ask("FUNCTION DELETE lib", "+QUEUED");
+        client.ask("KEYS a*", "+QUEUED"); // always fetched, so the first run is dropped
+        client.ask("FUNCTION LIST", "+QUEUED");
+        assertThat(client.ask("EXEC", 4)).isEqualTo("*3 +OK *0 *0");
+        assertThat(client.ask("FUNCTION LIST", 1)).isEqualTo("*0");
+    }
+
+    @Test
+    void aLibraryThatATransactionLoadsKeepsItsVariables() throws IOException {
+        assertThat(client.ask(count(""), 1)).isEqualTo(":1");
+        client.ask("MULTI", "+OK");
+        client.ask("FUNCTION LOAD REPLACE \"" + LIBRARY.replace("\n", "\\n") + "\"", "+QUEUED");
+        client.ask(count(""), "+QUEUED");
+        client.ask(count(SLOW), "+QUEUED");
+        assertThat(client.ask("EXEC", 5)).isEqualTo("*3 $3 lib :1 :2");
+        assertThat(client.ask(count(""), 1)).isEqualTo(":3");
+    }
+
+    /// Keys and libraries are in different files, so a crash could keep one change and lose the other.
+    @ParameterizedTest
+    @ValueSource(strings = {"SET k new", "FLUSHALL", "EVAL \"redis.call('del', 'k')\" 0"})
+    void aTransactionCannotChangeBothFunctionsAndKeys(String write) throws IOException {
+        client.ask("SET k old", "+OK");
+        client.ask("MULTI", "+OK");
+        client.ask("FUNCTION FLUSH", "+QUEUED");
+        client.ask(write, "+QUEUED");
+        assertThat(client.ask("EXEC", 1)).startsWith("-EXECABORT").contains("before MULTI");
+        assertThat(client.ask("GET k", 2)).isEqualTo("$3 old");
+        assertThat(client.ask(count(""), 1)).isEqualTo(":1");
+    }
+
+    @Test
+    void aTokenDoesNotCoverAChangeOfFunctions() throws IOException {
+        client.ask("MULTI", "+OK");
+        client.ask("FUNCTION FLUSH", "+QUEUED");
+        assertThat(client.ask("ONCE t EXEC", 1)).startsWith("-ERR ONCE cannot cover this request");
+        assertThat(client.ask(count(""), 1)).isEqualTo(":1");
+    }
+
     /// A listing of keys is always fetched, so its first run is dropped like one with a cold read.
     @Test
     void aCallThatWaitsForRowsCountsOnce() throws IOException {

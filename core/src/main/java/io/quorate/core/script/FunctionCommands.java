@@ -214,7 +214,8 @@ public final class FunctionCommands {
 
     private Reply change(Execution execution, Function<LibrarySet, Reply> edit) {
         ClusterLibraries cluster = spread.clusterLibraries();
-        return cluster == null
+        // A transaction may still run again or be refused, so its changes wait for the run that counts.
+        return cluster == null && execution.isAlone()
                 ? libraries.change(edit, execution.nowMillis())
                 : LibraryEdits.of(execution, libraries, cluster).add(edit);
     }

@@ -30,6 +30,9 @@ public final class Libraries {
     /// True if the disk has refused the last change.
     private boolean isUnsaved;
 
+    /// See [#discardLater].
+    private Runnable discardKept = () -> {};
+
     /// @param disk keeps the libraries, given their version and their dump; false if it cannot
     public Libraries(Interpreter interpreter, BiPredicate<Long, byte[]> disk) {
         this(interpreter, disk, CLUSTER_BYTES_MAX);
@@ -131,7 +134,12 @@ public final class Libraries {
     /// @param edit changes a draft, and returns the client's reply
     /// @param nowMillis the time, so that later changes win also over those of a node that was away
     Reply change(Function<LibrarySet, Reply> edit, long nowMillis) {
-        LibrarySet draft = draft(present.sources());
+        return change(draft(present.sources()), edit, nowMillis);
+    }
+
+    /// As above, beginning with a draft of the present libraries.
+    Reply change(LibrarySet draft, Function<LibrarySet, Reply> edit, long nowMillis) {
+        discardLater(() -> {});
         boolean isMade = false;
         try {
             Reply reply = edit.apply(draft);
@@ -142,6 +150,12 @@ public final class Libraries {
         } finally {
             if (!isMade) draft.discard();
         }
+    }
+
+    /// Keeps the draft of a run that may still count, until the next change or the next such draft.
+    void discardLater(Runnable discard) {
+        discardKept.run();
+        discardKept = discard;
     }
 
     /// See [LibrarySet#draft].
