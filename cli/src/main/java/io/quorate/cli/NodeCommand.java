@@ -182,8 +182,7 @@ final class NodeCommand extends CommandGroup {
             @Parameters(paramLabel = "OLD", description = "The node to remove.") String old,
             @Parameters(paramLabel = "NEW", description = "The node that replaces it.") String by)
             throws IOException, InterruptedException {
-        // Without --force, the new node gets every replica of the old one.
-        if (removal.isForced) removal.requireConsent(old, Optional.empty());
+        removal.requireConsent(old, Optional.empty());
         return cluster.carryOut(out(), Optional.of(old), removal.request("NODE", "REPLACE", old, by));
     }
 

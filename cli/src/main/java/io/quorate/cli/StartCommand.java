@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.cli.terminal.BaseCommand;
+import io.quorate.cli.terminal.StandardOutput;
 import io.quorate.server.Node;
 import io.quorate.server.StartException;
 import io.quorate.server.config.BackupKeys;
@@ -144,9 +145,9 @@ final class StartCommand extends BaseCommand {
         return node.awaitEnd();
     }
 
-    private static void stop(Node node) {
+    private void stop(Node node) {
         node.stop();
-        Runtime.getRuntime().halt(node.awaitEnd());
+        Runtime.getRuntime().halt(StandardOutput.statusAfter(node.awaitEnd(), out(), err()));
     }
 
     private Configuration configuration() {

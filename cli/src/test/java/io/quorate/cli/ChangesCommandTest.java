@@ -116,6 +116,32 @@ class ChangesCommandTest {
                 process("version").redirectOutput(new File("/dev/full")).start());
     }
 
+    @Test
+    void aNodeThatIsStoppedByASignalNoticesItsFailedLog() throws Exception {
+        Process started = process(
+                        "start",
+                        "--port",
+                        "0",
+                        "--data",
+                        folder.resolve("other").toString())
+                .start();
+        try {
+            var log = started.inputReader(StandardCharsets.UTF_8);
+            String ready = log.lines()
+                    .filter(line -> line.contains("node.ready"))
+                    .findFirst()
+                    .orElseThrow();
+            log.close();
+            try (var client = new RespClient(Integer.parseInt(ready.replaceFirst(".* port=(\\d+).*", "$1")))) {
+                assertThat(client.ask("SET", "k", "v")).isEqualTo("OK");
+            }
+            started.toHandle().destroy();
+            assertOutputFails(started);
+        } finally {
+            started.destroyForcibly();
+        }
+    }
+
     private static ProcessBuilder process(String... words) {
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -60,7 +60,14 @@ class ConsentTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"upgrade finish", "node remove n3", "node remove n3 --force", "node replace n3 n4 --force"})
+    @ValueSource(
+            strings = {
+                "upgrade finish",
+                "node remove n3",
+                "node remove n3 --force",
+                "node replace n3 n4",
+                "node replace n3 n4 --force"
+            })
     void aScriptChangesNoClusterWithoutYes(String command) {
         Run refused = Run.of(command + " --port 1");
         assertThat(refused.status()).isEqualTo(1);

@@ -3,6 +3,7 @@ package io.quorate.cli.dev;
 import io.quorate.cli.terminal.BaseCommand;
 import io.quorate.cli.terminal.CommandName;
 import io.quorate.cli.terminal.Consent;
+import io.quorate.cli.terminal.StandardOutput;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.TableOptions;
 import java.io.IOException;
@@ -103,7 +104,7 @@ public final class DevCommand extends BaseCommand {
         var out = out();
         RunFolder run = RunFolder.create();
         var ending = new Ending(run);
-        Runtime.getRuntime().addShutdownHook(new Thread(ending::byHook, "stop"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> ending.byHook(out, err()), "stop"));
         try {
             refuseRunning(run);
             Plan plan = Plan.of(folder(run), optional(nodes), optional(base), division(), spacing);
@@ -399,8 +400,8 @@ public final class DevCommand extends BaseCommand {
         }
 
         /// A JVM that is ended by a signal exits with 128 plus the signal's number; a regular end must exit with 0.
-        void byHook() {
-            if (now()) Runtime.getRuntime().halt(0);
+        void byHook(PrintWriter out, PrintWriter err) {
+            if (now()) Runtime.getRuntime().halt(StandardOutput.statusAfter(0, out, err));
         }
 
         /// @return false if the cluster was stopped before
