@@ -132,17 +132,29 @@ final class StartCommand extends BaseCommand {
         if (!configuration.get(TlsKeys.CERT_FILE).isEmpty())
             Hangup.onEach(() ->
                     Objects.requireNonNull(started.join().get()).credentials().reload());
-        Node node = Node.start(configuration);
-        var running = new AtomicReference<>(node);
+        var running = new AtomicReference<Node>();
+        Node node = start(configuration, running);
         started.complete(running);
-        // A JVM that is ended by a signal exits with 128 plus the signal's number, but a node that was stopped
-        // properly must exit with 0. So the shutdown hook ends the process.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(Objects.requireNonNull(running.get())), "stop"));
-        while (node.awaitEnd() != 0 && node.wantsRestart()) {
-            node = Node.start(configuration);
-            running.set(node);
-        }
+        while (node.awaitEnd() != 0 && node.wantsRestart()) node = start(configuration, running);
         return node.awaitEnd();
+    }
+
+    /// A single node is ready before its start returns, and a node of a cluster may be ready long after that.
+    private Node start(Configuration configuration, AtomicReference<Node> running) throws StartException {
+        Node node = Node.start(configuration, ready -> stopAtExit(ready, running));
+        stopAtExit(node, running);
+        return node;
+    }
+
+    /// A JVM that is ended by a signal exits with 128 plus the signal's number, but a node that was stopped properly
+    /// must exit with 0. So a shutdown hook ends the process.
+    private synchronized void stopAtExit(Node node, AtomicReference<Node> running) {
+        if (running.getAndSet(node) != null) return;
+        try {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(Objects.requireNonNull(running.get())), "stop"));
+        } catch (IllegalStateException _) {
+            // A signal has come during the start, and the process is ending.
+        }
     }
 
     private void stop(Node node) {

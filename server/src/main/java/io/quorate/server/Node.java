@@ -101,6 +101,7 @@ public final class Node {
     private final EventLoop loop;
     private final Credentials credentials;
     private final Users users;
+    private final Consumer<Node> beforeReady;
     private volatile @Nullable Storage storage;
     private final AtomicReference<State> state = new AtomicReference<>(State.STARTING);
     private final DamageWatch damage = new DamageWatch(() -> Objects.requireNonNull(storage));
@@ -120,7 +121,8 @@ public final class Node {
     private volatile boolean hasGivenUpFolder;
     private volatile boolean hasOutlastedQuota;
 
-    private Node(Transport transport, Credentials credentials, Users users) {
+    private Node(Transport transport, Credentials credentials, Users users, Consumer<Node> beforeReady) {
+        this.beforeReady = beforeReady;
         this.users = users;
         this.credentials = credentials;
         this.transport = transport;
@@ -132,13 +134,18 @@ public final class Node {
     ///
     /// @throws StartException if it cannot; the message is one line with the reason
     public static Node start(Configuration configuration) throws StartException {
+        return start(configuration, _ -> {});
+    }
+
+    /// As [#start(Configuration)], with a callback that the node's thread runs before it logs `node.ready`.
+    public static Node start(Configuration configuration, Consumer<Node> beforeReady) throws StartException {
         Configuration checked = MemoryPlan.ofThisProcess()
                 .fit(OpenFiles.ofThisProcess().fit(configuration))
                 .checked();
         Credentials credentials = readCredentials(checked);
         chooseNativeFolder(checked);
         var transport = Transport.best();
-        var node = new Node(transport, credentials, new Users(checked));
+        var node = new Node(transport, credentials, new Users(checked), beforeReady);
         boolean isOpen = false;
         try {
             node.open(checked);
@@ -315,6 +322,7 @@ public final class Node {
         if (clientPorts != null)
             clientPorts.accept(Objects.requireNonNull(ioThreads).before(doors));
         if (served.getCount() == 0) return;
+        beforeReady.accept(this);
         if (cluster != null) cluster.compareDivision();
         state.compareAndSet(State.STARTING, State.SERVING);
         ShardHosts all = Objects.requireNonNull(hosts);
