@@ -17,6 +17,9 @@ public interface Course {
         Course of(byte[][] arguments, Layout layout, long seed);
     }
 
+    /// Learns the sender of the command, before the first step.
+    default void begin(Caller caller) {}
+
     /// A request to one partition.
     ///
     /// @param request the name first; only about keys of that partition

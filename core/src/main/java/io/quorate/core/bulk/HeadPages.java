@@ -33,7 +33,10 @@ public final class HeadPages {
     private HeadPages() {}
 
     /// Carries out `BULK READ` in database 0.
-    public static Reply read(Execution execution, KnownTables tables, Pace pace, ValueTypes types) {
+    ///
+    /// @param namesPrefixes true if the cursor may name gathered prefixes
+    public static Reply read(
+            Execution execution, KnownTables tables, Pace pace, ValueTypes types, boolean namesPrefixes) {
         PageRequest request = PageRequest.of(execution.arguments());
         if (request.isEnd()) return PageWriter.confirmed();
         Rules rules = execution.transaction().rules();
@@ -53,7 +56,7 @@ public final class HeadPages {
         LongPredicate isPast = transaction::isPast;
         Optional<RowKey> next = page.next();
         GatheredKeys.Side side =
-                rules.hold(Rule.SNAPSHOT_KNOWS_GATHERED_KEYS) ? request.token().side() : GatheredKeys.Side.ALL;
+                rules.hold(Rule.SNAPSHOT_KNOWS_GATHERED_KEYS) ? tables.sideOf(request.token()) : GatheredKeys.Side.ALL;
         boolean isBounded = !keys.equals(KeySpan.ALL)
                 || !side.keys().isEmpty()
                 || rest.names().isPresent();
@@ -73,7 +76,7 @@ public final class HeadPages {
         if (!isOrdered && next.isPresent()) next = Optional.of(PageWriter.withoutKey(next.get(), done));
         Optional<RowKey> cursor = isOrdered
                 ? next.map(rest::atKey).or(rest::afterRange)
-                : rest.after(next, request.token().span());
+                : rest.after(next, request.token().span(), namesPrefixes);
         return writer.reply(
                 cursor, pace.afterPage(next.isPresent() ? keyCount : page.rows().size()));
     }

@@ -6,6 +6,7 @@ import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.control.metadata.Placement;
 import io.quorate.core.control.metadata.Placements;
 import io.quorate.core.partition.GatheredKeys;
+import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableName;
@@ -46,6 +47,28 @@ public record KnownTables(
         return new GatheredKeys.Side(
                 placementOf(partition).map(its -> its.spans().gathered()).orElse(GatheredKeys.NONE),
                 isCommon(partition));
+    }
+
+    /// The keys of its span that a token covers.
+    ///
+    /// @throws Refusal if the token has only the version of the gathered prefixes, and this node knows another one
+    public GatheredKeys.Side sideOf(Token token) {
+        if (!token.hasUnnamedSide()) return token.side();
+        GatheredKeys keys = sideOf(token.partition()).keys();
+        checkVersion(keys, token.side().keys().version());
+        return new GatheredKeys.Side(keys.reaching(HashSlot.COUNT), token.side().isCommon());
+    }
+
+    /// Checks that a token or cursor which has numbers in place of prefixes is about the prefixes that this node knows.
+    static void checkVersion(GatheredKeys keys, long version) {
+        if (keys.version() < version)
+            throw new Refusal("TRYAGAIN this node does not know the gathered prefixes of the plan yet");
+        if (keys.version() > version) throw prefixesChanged();
+    }
+
+    static Refusal prefixesChanged() {
+        return new Refusal("ERR the gathered prefixes have changed during the read: plan again. A read goes on over"
+                + " such a change only if its user has read access to all keys (%R~*)");
     }
 
     long spanVersion(int partition) {

@@ -1,6 +1,7 @@
 package io.quorate.core.bulk;
 
 import io.quorate.core.command.Bounds;
+import io.quorate.core.command.Caller;
 import io.quorate.core.command.Course;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// `BULK PLAN`: finds the partitions of a selection, and asks each leader for the position that a copy must have.
@@ -39,6 +41,7 @@ public final class Planning implements Course {
 
     private final KnownTables known;
     private final IntFunction<List<Copy>> copies;
+    private final Predicate<Caller> seesPrefixes;
     private final Selection selection;
     private final boolean isEventual;
     private final List<KnownTables.Entry> tables;
@@ -52,6 +55,9 @@ public final class Planning implements Course {
     /// Null while a cut is still to be taken.
     private Token.@Nullable Cut cut = Token.Cut.NONE;
 
+    /// True if the tokens may name gathered prefixes.
+    private boolean namesPrefixes;
+
     /// A node that has a copy of a partition.
     ///
     /// @param address `host:port` of its plain port, or of its TLS port if it has no other
@@ -60,8 +66,11 @@ public final class Planning implements Course {
 
     /// @param arguments `BULK PLAN` and options
     /// @param copies the copies of a partition, its leader's first
+    /// @param seesPrefixes true for a caller who may learn the gathered prefixes
     /// @throws Refusal if the arguments are malformed, or a table is unknown or not served
-    public Planning(byte[][] arguments, KnownTables known, IntFunction<List<Copy>> copies) {
+    public Planning(
+            byte[][] arguments, KnownTables known, IntFunction<List<Copy>> copies, Predicate<Caller> seesPrefixes) {
+        this.seesPrefixes = seesPrefixes;
         this.known = known;
         this.copies = copies;
         String table = "";
@@ -180,6 +189,11 @@ public final class Planning implements Course {
     }
 
     @Override
+    public void begin(Caller caller) {
+        namesPrefixes = seesPrefixes.test(caller);
+    }
+
+    @Override
     public Pace pace() {
         return Pace.ROUNDS;
     }
@@ -187,6 +201,10 @@ public final class Planning implements Course {
     @Override
     public Step next(List<Reply> replies) {
         for (Reply reply : replies) if (reply instanceof Reply.Error) return new Step.Answer(reply);
+        if (needsCuts() && !namesPrefixes && areas.stream().anyMatch(this::isGathering)) {
+            return new Step.Answer(Reply.error("TRYAGAIN keys are being gathered or released, and a snapshot meanwhile"
+                    + " needs read access to all keys (%R~*)"));
+        }
         if (cut == null && replies.isEmpty()) {
             // Any leader takes the cut. It knows which partitions there are.
             return new Step.Ask(List.of(new Part(
@@ -205,6 +223,10 @@ public final class Planning implements Course {
         List<Part> parts =
                 areas.stream().filter(this::isAsked).map(this::question).toList();
         return replies.size() == parts.size() ? new Step.Answer(plan(replies)) : new Step.Ask(parts);
+    }
+
+    private boolean isGathering(Layout.Area area) {
+        return known.sideOf(area.partition()).keys().isChanging();
     }
 
     private boolean isAsked(Layout.Area area) {
@@ -239,7 +261,13 @@ public final class Planning implements Course {
                 span,
                 known.spanVersion(area.partition()),
                 isOrdered,
-                needsCuts() ? known.sideOf(area.partition()) : GatheredKeys.Side.ALL);
+                sideOf(area));
+    }
+
+    private GatheredKeys.Side sideOf(Layout.Area area) {
+        GatheredKeys.Side side = known.sideOf(area.partition());
+        if (!needsCuts() || side.keys().isEmpty()) return GatheredKeys.Side.ALL;
+        return namesPrefixes ? side : Token.unnamed(side.keys().version(), side.isCommon());
     }
 
     /// A common partition has a token of its own only in a snapshot. Otherwise keys may come and go during the read, so

@@ -142,8 +142,9 @@ public record Rest(
     /// The cursor behind a page that was read in the order of rows; empty if nothing is left.
     ///
     /// @param next the row at which the page has ended; empty if it has reached [#endOfPage]
-    Optional<RowKey> after(Optional<RowKey> next, KeySpan span) {
-        if (names.isPresent()) return names.get().after(next.orElseGet(this::endOfPage));
+    /// @param namesPrefixes true if the cursor may name gathered prefixes
+    Optional<RowKey> after(Optional<RowKey> next, KeySpan span, boolean namesPrefixes) {
+        if (names.isPresent()) return names.get().after(next.orElseGet(this::endOfPage), namesPrefixes);
         Optional<RowKey> row = next.or(() -> Optional.of(endOfPage()).filter(its -> its.compareTo(end) < 0));
         if (row.isEmpty()) return afterRange();
         if (steps.size() == 1 && from.equals(span.from())) return row;

@@ -3,6 +3,7 @@ package io.quorate.core.bulk;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.KeySpan;
+import io.quorate.core.partition.PrefixSet;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
@@ -21,7 +22,8 @@ import java.util.Base64;
 /// @param span the keys to read, wherever they move meanwhile
 /// @param spanVersion that of the partition when the plan was made
 /// @param isOrdered true if the keys are found by their order, because they are few of their partition
-/// @param side the keys of the span that the partition had at the cut; all without a cut
+/// @param side the keys of the span that the partition had at the cut; all without a cut. It may be [#unnamed], so
+///     read it through [KnownTables#sideOf(Token)]
 public record Token(
         long origin,
         long index,
@@ -46,7 +48,22 @@ public record Token(
     private static final byte OF_CUT = '@';
 
     private static final int VERSION = 1;
+
+    /// The version of a token with an [#unnamed] side. The last release must refuse it: it would read other keys.
+    private static final int UNNAMED_VERSION = 2;
+
     private static final int USUAL_BYTES = 64;
+
+    /// A side that has only the version of its prefixes, for a user who may not learn them.
+    ///
+    /// @param version see [GatheredKeys#version]; at least 1
+    static GatheredKeys.Side unnamed(long version, boolean isCommon) {
+        return new GatheredKeys.Side(new GatheredKeys(version, PrefixSet.NONE, PrefixSet.NONE, 0), isCommon);
+    }
+
+    boolean hasUnnamedSide() {
+        return side.keys().isEmpty() && side.keys().version() > 0;
+    }
 
     Token at(long offset) {
         return new Token(
@@ -66,7 +83,7 @@ public record Token(
 
     byte[] encoded() {
         var sink = new ByteSink(USUAL_BYTES);
-        sink.putByte(VERSION);
+        sink.putByte(hasUnnamedSide() ? UNNAMED_VERSION : VERSION);
         sink.putLong(origin);
         sink.putVarint(index);
         sink.putInt(partition);
@@ -82,7 +99,7 @@ public record Token(
         span.encode(sink);
         sink.putVarint(spanVersion);
         sink.putByte(isOrdered ? 1 : 0);
-        if (!side.keys().isEmpty()) {
+        if (!side.keys().isEmpty() || hasUnnamedSide()) {
             side.keys().encode(sink);
             sink.putByte(side.isCommon() ? 1 : 0);
         }
@@ -100,7 +117,8 @@ public record Token(
             boolean hasCut = text.length > 0 && text[0] == OF_CUT;
             var source = new ByteSource(
                     Base64.getUrlDecoder().decode(Arrays.copyOfRange(text, hasCut ? 1 : 0, text.length)));
-            if (source.getByte() != VERSION) throw malformed();
+            int version = source.getByte();
+            if (version != VERSION && version != UNNAMED_VERSION) throw malformed();
             return new Token(
                     source.getLong(),
                     source.getVarint(),

@@ -8,6 +8,7 @@ import io.quorate.core.bulk.HeadPages;
 import io.quorate.core.bulk.PageRequest;
 import io.quorate.core.bulk.Planning;
 import io.quorate.core.bulk.Selection;
+import io.quorate.core.command.Caller;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
@@ -125,7 +126,16 @@ final class BulkCommands {
                 execution,
                 shard.get().knownTables(),
                 shard.get().bulkPace(),
-                shard.get().types());
+                shard.get().types(),
+                seesPrefixes(execution.caller()));
+    }
+
+    /// True if a caller's tokens and cursors may name gathered prefixes. The last release reads no others.
+    private boolean seesPrefixes(Caller caller) {
+        Node known = cluster;
+        return known == null
+                || shard.get().rights().mayReadAll(caller)
+                || !known.metadata().runsCurrent();
     }
 
     private Reply pace(Execution execution) {
@@ -140,7 +150,7 @@ final class BulkCommands {
     }
 
     private Planning planning(byte[][] arguments) {
-        return new Planning(arguments, shard.get().knownTables(), this::copies);
+        return new Planning(arguments, shard.get().knownTables(), this::copies, this::seesPrefixes);
     }
 
     /// The nodes that have a partition and that this node hears, the leader first. Of several regions only the nearest.

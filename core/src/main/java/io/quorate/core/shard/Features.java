@@ -131,7 +131,7 @@ final class Features {
         caches = new Caches(shard, storage, counts, watches::isWatched);
         idleTimes = new IdleTimes(shard, storage.memory().readBytesMax(), caches::restore);
         types = ValueTypes.of(given);
-        feeds = new ChangeFeeds(shard, storage, types, authorizer::allows);
+        feeds = new ChangeFeeds(shard, storage, types, authorizer::allows, authorizer::mayReadAll);
         room = new RoomQueue(storage.backpressure(), shard.scheduler());
         replyRoom = new ReplyRoom(shard, storage.memory().readBytesMax());
         parser = new RequestParser(commands(given, storage), shard.errors());

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// parts that the asking node has made, such as the `SCAN`s of a `KEYS`; the leader only has to know their user.
 public final class Authorizer {
     private static final Tag<LastGrant> STATE = new Tag<>();
-    private static final Reply NOAUTH = Reply.error("NOAUTH Authentication required.");
+    private static final String NOAUTH = "NOAUTH Authentication required.";
 
     /// Receives each request that is refused for lack of a right.
     @FunctionalInterface
@@ -149,11 +149,22 @@ public final class Authorizer {
         return accountOf(caller).mayRead(key, tables);
     }
 
+    /// True if a caller's user may read all keys, and so learn the gathered prefixes.
+    public boolean mayReadAll(Caller caller) {
+        Account account = accountOf(caller);
+        return account.hasAllRights() || account.mayReadAll();
+    }
+
     /// See [Caller#readsAllKeys].
     public boolean allowsReadingAll(Connection connection, byte[][] arguments) {
         Account account = accountOf(connection);
         if (account.hasAllRights()) return true;
         return account.readsAllKeys(Objects.requireNonNull(commands.get().find(arguments[0])), arguments, tables);
+    }
+
+    /// @throws Refusal if a connection has not logged in
+    public static void checkLoggedIn(Connection connection) {
+        if (connection.client().user().equals(User.ANONYMOUS)) throw new Refusal(NOAUTH);
     }
 
     // ---- Checks, which report their refusals ----
@@ -170,7 +181,7 @@ public final class Authorizer {
         Connection connection = request.connection();
         Grant grant = grantOf(connection);
         if (grant.account().hasAllRights() || request.command().is(Command.Flag.NO_AUTH)) return null;
-        if (grant.user().equals(User.ANONYMOUS)) return NOAUTH;
+        if (grant.user().equals(User.ANONYMOUS)) return Reply.error(NOAUTH);
         if (connection.isNode()) return refusalAtLeader(request, grant);
         Denial denial = denial(grant.account(), request.invocation());
         if (denial == null) return null;

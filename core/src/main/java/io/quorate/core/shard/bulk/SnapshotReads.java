@@ -2,12 +2,14 @@ package io.quorate.core.shard.bulk;
 
 import static io.quorate.core.shard.request.Verdict.Signal.CONTINUE;
 
+import io.quorate.core.bulk.KnownTables;
 import io.quorate.core.bulk.PageRequest;
 import io.quorate.core.bulk.Token;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.partition.CutViews;
 import io.quorate.core.shard.partition.Partition;
@@ -71,12 +73,14 @@ public final class SnapshotReads implements Prefix {
     public Target route(Request request, Target target) {
         Token token = Objects.requireNonNull(request.options().find(TOKEN));
         if (request.isExec()) throw new Refusal("ERR ASOF is for plain reads, and 'exec' is none");
-        shard.partitions().knownTables().check(token);
+        KnownTables known = shard.partitions().knownTables();
+        known.check(token);
+        GatheredKeys.Side side = known.sideOf(token);
         // The keys may have moved on since the cut.
         boolean isInside = MultiState.keysOf(request).stream()
                 .allMatch(key -> token.span().contains(key)
-                        && (token.side().has(key)
-                                || !token.side().isCommon()
+                        && (side.has(key)
+                                || !side.isCommon()
                                         && shard.partitions()
                                                 .tableOf(key)
                                                 .spread()

@@ -2,6 +2,7 @@ package io.quorate.core.shard.feed;
 
 import io.quorate.core.store.FeedRows.Place;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// The events that a reader gets at once.
 ///
@@ -24,5 +25,14 @@ record Batch(List<Event> events, Place next, long newest) {
         return whole == 0
                 ? new Batch(all.subList(0, count), next, newest)
                 : new Batch(all.subList(0, whole), Place.before(next.stamp()), newest);
+    }
+
+    /// The part in front of the stamp of the first event that meets a condition; this batch if no event does.
+    Batch before(Predicate<Event> condition) {
+        Event first = events.stream().filter(condition).findFirst().orElse(null);
+        if (first == null) return this;
+        Place end = Place.before(first.place().stamp());
+        return new Batch(
+                events.stream().takeWhile(event -> event.place().isBefore(end)).toList(), end, newest);
     }
 }

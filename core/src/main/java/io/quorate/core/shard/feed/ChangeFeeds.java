@@ -13,6 +13,7 @@ import io.quorate.core.shard.slots.FeedMap;
 import io.quorate.core.txn.TxnNetwork;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The change feeds of a shard. They cost nothing until a table has had one.
@@ -45,7 +46,13 @@ public final class ChangeFeeds {
     private final Readers readers;
     private @Nullable Recorder recorder;
 
-    public ChangeFeeds(ShardContext shard, PartitionContext storage, ValueTypes types, Rights rights) {
+    /// @param readsAll true if a connection's user may read all keys
+    public ChangeFeeds(
+            ShardContext shard,
+            PartitionContext storage,
+            ValueTypes types,
+            Rights rights,
+            Predicate<Connection> readsAll) {
         this.shard = shard;
         this.types = types;
         readBytesMax = storage.memory().readBytesMax();
@@ -53,7 +60,7 @@ public final class ChangeFeeds {
         led = new LedFeeds(shard, storage, network);
         pages = new Pages(shard, network, readBytesMax);
         budgets = new Budgets(shard, network, led);
-        readers = new Readers(shard, network, types, rights);
+        readers = new Readers(shard, network, types, rights, readsAll);
         storage.keyEvents().recordWith(this::recorder);
     }
 

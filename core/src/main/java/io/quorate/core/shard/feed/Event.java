@@ -102,6 +102,16 @@ record Event(Place place, byte[] value) {
         return new ByteSource(value, KEY_AT, value.length - KEY_AT);
     }
 
+    /// True for a flush whose scope has gathered prefixes, which are parts of any user's keys.
+    boolean namesPrefixes() {
+        if (kindOf(value) != Kind.FLUSH) return false;
+        ByteSource source = atKey(value);
+        source.getSized();
+        source.getByte(); // the database
+        KeyScope scope = KeyScope.decode(source);
+        return !scope.only().isEmpty() || !scope.except().isEmpty();
+    }
+
     /// The memory that the event takes, roughly.
     int weight() {
         return OWN_BYTES + value.length;

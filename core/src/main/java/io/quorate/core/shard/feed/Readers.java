@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,7 @@ final class Readers implements Audience.Ends {
     private final FeedNetwork network;
     private final ValueTypes types;
     private final ChangeFeeds.Rights rights;
+    private final Predicate<Connection> readsAll;
     private final Command command;
     private final Map<Connection, Reader> byConnection = new LinkedHashMap<>();
 
@@ -43,11 +45,17 @@ final class Readers implements Audience.Ends {
     private final SortedMap<Integer, Delay> delays = new TreeMap<>();
     private final Map<Long, Reading> questions = new LinkedHashMap<>();
 
-    Readers(ShardContext shard, FeedNetwork network, ValueTypes types, ChangeFeeds.Rights rights) {
+    Readers(
+            ShardContext shard,
+            FeedNetwork network,
+            ValueTypes types,
+            ChangeFeeds.Rights rights,
+            Predicate<Connection> readsAll) {
         this.shard = shard;
         this.network = network;
         this.types = types;
         this.rights = rights;
+        this.readsAll = readsAll;
         command = Command.named("changes")
                 .arity(-3)
                 .flags(Command.Flag.NOSCRIPT, Command.Flag.NO_MULTI)
@@ -146,10 +154,18 @@ final class Readers implements Audience.Ends {
             refuse(reader, "NOPERM the user has lost the right to read these changes");
             return;
         }
-        if (!batch.events().isEmpty())
-            noteDelay(reader.site.number(), batch.events().getFirst());
+        Batch shown = readsAll.test(reader.connection) ? batch : batch.before(Event::namesPrefixes);
+        if (shown.events().isEmpty() && !batch.events().isEmpty()) {
+            refuse(
+                    reader,
+                    "NOPERM the next change is a flush that names gathered prefixes, which needs read access to all"
+                            + " keys (%R~*). To go on without that right" + wayOut(reader.query));
+            return;
+        }
+        if (!shown.events().isEmpty())
+            noteDelay(reader.site.number(), shown.events().getFirst());
         if (byConnection.remove(reader.connection, reader))
-            reader.reply.complete(() -> Replies.of(reader.site, reader.query.selection(), batch, types));
+            reader.reply.complete(() -> Replies.of(reader.site, reader.query.selection(), shown, types));
     }
 
     private void noteDelay(int feed, Event first) {

@@ -257,6 +257,7 @@ public final class ScatterGather {
         Course plan = command.apart()
                 .orElseThrow()
                 .of(request.arguments(), its, shard.env().random());
+        plan.begin(request.connection());
         boolean listsAll = Keyspace.maySpan(command) && !command.mayWrite()
                 || command.name().equals("locks");
         SlotMap map = partitions.map().orElseThrow();

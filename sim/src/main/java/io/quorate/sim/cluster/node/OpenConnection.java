@@ -1,6 +1,7 @@
 package io.quorate.sim.cluster.node;
 
 import io.quorate.core.command.Reply;
+import io.quorate.core.identity.User;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.workload.DefaultClient;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,7 @@ public final class OpenConnection implements DefaultClient {
     private final SimShard shard;
     private final ArrayDeque<Consumer<Reply>> awaited = new ArrayDeque<>();
     private @Nullable Connection connection;
+    private User user = User.DEFAULT;
 
     /// A connection to the plain port.
     public OpenConnection(NodeProcess process, SimShard shard, int database) {
@@ -55,6 +57,16 @@ public final class OpenConnection implements DefaultClient {
     /// Runs a task on the shard's thread, behind the requests that were sent.
     public void use(Consumer<Connection> task) {
         process.life().after(0, () -> shard.thread().run(() -> task.accept(Objects.requireNonNull(connection))));
+    }
+
+    /// Makes the requests that have not begun those of another user.
+    public void logIn(User other) {
+        user = other;
+    }
+
+    @Override
+    public User user() {
+        return user;
     }
 
     public void close() {
