@@ -5,8 +5,11 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Brings a write to its outcome. The write gets a token of `ONCE` where that can cover it, and is repeated with this
@@ -24,19 +27,28 @@ final class Sender {
     /// Hexadecimal digits that number the tokens: nine years of a million writes a second.
     private static final int COUNTER_DIGITS = 12;
 
-    /// Marks a token as unique, so that a cluster need not look for another use of it in a second partition.
-    private static final String UNIQUE = "~~";
+    /// A token with a mark is unique, so a cluster need not keep it in a second partition. The mark is a number that
+    /// grows with each change of a table: it lets a node refuse a retry whose token may have stayed elsewhere.
+    private static final Pattern NEW_MARK = Pattern.compile("NEWMARK ~~(\\d{1,18})~ .* the token '(.*)' did nothing");
+
+    /// The token that asks for the present mark.
+    private static final String MARK_QUESTION = "~~";
+
+    private static final long NO_MARK = -1;
 
     private final boolean usesTokens;
     private final Coverage coverage = new Coverage();
     private final String prefix;
     private final AtomicLong tokenCount = new AtomicLong();
 
+    /// The mark that a node has named last. A wrong one costs a refusal, and never a second application.
+    private volatile long mark = NO_MARK;
+
     Sender(ClientSettings settings) {
         usesTokens = settings.once();
         byte[] random = new byte[PREFIX_BYTES];
         new SecureRandom().nextBytes(random);
-        prefix = UNIQUE + Base64.getUrlEncoder().encodeToString(random);
+        prefix = Base64.getUrlEncoder().encodeToString(random);
     }
 
     /// @param timeout for all attempts together
@@ -46,8 +58,32 @@ final class Sender {
     }
 
     /// A token that sorts behind the client's earlier ones, which a store inserts fastest.
-    private String nextToken() {
-        return prefix + HexFormat.of().toHexDigits(tokenCount.incrementAndGet(), COUNTER_DIGITS);
+    private Token nextToken(long withMark) {
+        String number = HexFormat.of().toHexDigits(tokenCount.incrementAndGet(), COUNTER_DIGITS);
+        return new Token(withMark, "~~" + withMark + "~" + prefix + number);
+    }
+
+    private record Token(long mark, String text) {}
+
+    /// The mark for a new write. The client asks before its first write, which could not be repeated if its mark were
+    /// refused and that refusal lost.
+    ///
+    /// @throws QuorateException if the node does not answer within `patience`
+    private long presentMark(Connection connection, Duration patience) {
+        if (mark == NO_MARK) {
+            List<Request> question = List.of(Request.of("ONCE", MARK_QUESTION, "PING"));
+            Reply reply = connection.await(connection.send(question).get(0), patience);
+            // An earlier release has no marks, and takes any token.
+            if (reply.error().filter(Outcomes::isTransient).isEmpty()) mark = Math.max(0, markIn(reply, MARK_QUESTION));
+        }
+        return Math.max(0, mark);
+    }
+
+    /// The mark with which a node has refused a token; [#NO_MARK] for any other reply.
+    private static long markIn(Reply reply, String token) {
+        if (reply.error().isEmpty()) return NO_MARK;
+        Matcher refusal = NEW_MARK.matcher(reply.error().get());
+        return refusal.find() && refusal.group(2).equals(token) ? Long.parseLong(refusal.group(1)) : NO_MARK;
     }
 
     private static Outcome sendOnce(Failover failover, Write write, Duration timeout) {
@@ -69,12 +105,19 @@ final class Sender {
         return new Outcome.NotApplied(connection.address() + " does not know FENCED", false);
     }
 
+    /// False if commands behind a refused `MULTI` have run alone, which no token covers.
+    private static boolean isWhole(List<Reply> replies) {
+        return replies.size() == 1 || replies.get(0).error().isEmpty();
+    }
+
     /// The attempts of one write.
     private final class Attempts {
         private final Failover failover;
         private final Write write;
-        private final Write withToken;
         private final Deadline deadline;
+
+        /// Null before the first attempt. Replaced only while no attempt was uncertain.
+        private @Nullable Token token;
 
         /// The reason why an attempt was uncertain; null while none was.
         private @Nullable String doubt;
@@ -86,7 +129,6 @@ final class Sender {
             this.failover = failover;
             this.write = write;
             this.deadline = deadline;
-            withToken = write.once(nextToken());
         }
 
         Outcome run() {
@@ -123,8 +165,10 @@ final class Sender {
 
         private @Nullable Outcome first(Connection connection) {
             if (!connection.knows("once", patience())) return sendOnce(failover, write, deadline.length());
+            if (token == null) token = nextToken(presentMark(connection, patience()));
             List<Reply> replies = exchange(connection);
-            if (replies == null) return null;
+            if (replies != null && renewsToken(replies)) replies = exchange(connection);
+            if (replies == null || renewsToken(replies)) return null;
             String error = replies.get(replies.size() - 1).error().orElse("");
             if (coverage.learn(write, error, connection, patience())) {
                 return sendOnce(failover, write, deadline.length());
@@ -132,6 +176,27 @@ final class Sender {
             Outcome outcome = write.outcomeOf(replies);
             if (Write.blamesNode(outcome)) failover.leave(connection);
             return outcome;
+        }
+
+        /// Takes a new token if an attempt was refused for its mark, and no earlier attempt was uncertain.
+        private boolean renewsToken(List<Reply> replies) {
+            long named = learnMark(replies);
+            if (named != NO_MARK) token = nextToken(named);
+            return named != NO_MARK;
+        }
+
+        /// @return the mark that the refusal of an attempt names; [#NO_MARK] for any other outcome
+        private long learnMark(List<Reply> replies) {
+            Reply last = replies.get(replies.size() - 1);
+            long named = markIn(last, token().text());
+            if (named == NO_MARK || !isWhole(replies)) return NO_MARK;
+            mark = named;
+            obstacle = last.error().orElseThrow();
+            return named;
+        }
+
+        private Token token() {
+            return Objects.requireNonNull(token);
         }
 
         private @Nullable Outcome repeat(Connection connection) {
@@ -143,6 +208,9 @@ final class Sender {
             if (deadline.elapsed().compareTo(kept.dividedBy(2)) >= 0) return tooLate(kept);
             List<Reply> replies = exchange(connection);
             if (replies == null) return null;
+            long named = learnMark(replies);
+            // A node with a lower mark has yet to learn of a change. After a later change no node can judge the retry.
+            if (named != NO_MARK) return named < token().mark() ? null : failure(false);
             Reply last = replies.get(replies.size() - 1);
             Outcome outcome = write.outcomeOf(replies);
             if (outcome instanceof Outcome.Applied) {
@@ -161,7 +229,8 @@ final class Sender {
         ///
         /// @return null if this attempt is uncertain, and may be repeated
         private @Nullable List<Reply> exchange(Connection connection) {
-            List<CompletableFuture<Reply>> sent = connection.send(withToken.requests());
+            List<CompletableFuture<Reply>> sent =
+                    connection.send(write.once(token().text()).requests());
             Duration patience = write.mayTakeLong() ? deadline.left(deadline.length()) : patience();
             List<Reply> replies;
             try {
@@ -178,9 +247,7 @@ final class Sender {
                 return null;
             }
             String error = replies.get(replies.size() - 1).error().orElse("");
-            // Commands behind a refused MULTI have run alone, which no token covers.
-            boolean isWhole = replies.size() == 1 || replies.get(0).error().isEmpty();
-            if (!isWhole || !Outcomes.isUncertain(error)) return replies;
+            if (!isWhole(replies) || !Outcomes.isUncertain(error)) return replies;
             doubt = error;
             failover.leave(connection);
             return null;

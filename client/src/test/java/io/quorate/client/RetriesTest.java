@@ -106,6 +106,40 @@ class RetriesTest {
     }
 
     @Test
+    void aWriteIsNotAppliedAgainAfterItsPrefixHasChangedPartitions() {
+        var sendCount = new AtomicInteger();
+        QuorateClient client = client(TIMEOUT, sent -> {
+            if (!sent.contains("handed:n")) return Proxy.PASS;
+            int count = sendCount.incrementAndGet();
+            if (count == 2) {
+                Nodes.applied(() -> nodes.client.write("DEL", "handed:n"));
+                nodes.client.tables().create("handed", "partition=range").orThrow();
+            }
+            return count == 1 ? Proxy.CUT : Proxy.PASS;
+        });
+
+        assertThat(client.write("INCR", "handed:n").toString()).contains("Uncertain", "NEWMARK");
+        assertThat(nodes.client.read("GET", "handed:n").isNil()).isTrue();
+    }
+
+    @Test
+    void aRefusedMarkIsRenewedAndANewClientKnowsThePresentOne() {
+        QuorateClient earlier = client(TIMEOUT, _ -> Proxy.PASS);
+        Nodes.applied(() -> earlier.write("INCR", "renewal"));
+        nodes.client.tables().create("renewed").orThrow();
+        QuorateClient other = client(TIMEOUT, _ -> Proxy.PASS);
+        Nodes.applied(() -> other.write("INCR", "renewal"));
+        nodes.client.tables().alter("renewed", "once=2h").orThrow();
+
+        assertThat(Nodes.applied(() -> earlier.write("INCR", "renewed:n")).number())
+                .isEqualTo(1);
+        Nodes.applied(() -> other.transaction(List.of(Request.of("INCR", "renewed:n"))));
+        QuorateClient later = client("renewed:n", TIMEOUT, Proxy.CUT);
+        assertThat(Nodes.applied(() -> later.write("INCR", "renewed:n")).number())
+                .isEqualTo(3);
+    }
+
+    @Test
     void aBlockingCommandThatFindsNothingOnARetryStaysUncertain() {
         QuorateClient client = client("BLPOP", TIMEOUT, error("UNCERTAIN who knows"));
 

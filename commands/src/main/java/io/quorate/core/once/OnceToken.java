@@ -38,11 +38,8 @@ public final class OnceToken {
 
     private static final int ROW_BYTES = 48;
 
-    /// A token that begins with this character twice is never used for another request, as its client promises.
-    private static final byte UNIQUE = '~';
-
     /// The beginning of the names of [claims][#claim].
-    private static final byte[] CLAIM = {UNIQUE, UNIQUE, 0};
+    private static final byte[] CLAIM = {'~', '~', 0};
 
     /// The request's first key, which the row follows to other partitions.
     ///
@@ -88,9 +85,9 @@ public final class OnceToken {
     /// The key of the table `default` whose partition also keeps a token. No such key exists: it only names a place.
     /// The result decides where stored rows lie, so it never changes.
     ///
-    /// @return empty for a token that its client has marked as unique
+    /// @return empty for a token with a [mark][TokenMark], which its client never uses for another request
     public static Optional<byte[]> ownKey(byte[] token) {
-        if (token.length > 1 && token[0] == UNIQUE && token[1] == UNIQUE) return Optional.empty();
+        if (TokenMark.of(token) != TokenMark.NONE) return Optional.empty();
         return Optional.of(KeySpan.bytes("~once-" + HexFormat.of().toHexDigits(KeyHash.of(token))));
     }
 

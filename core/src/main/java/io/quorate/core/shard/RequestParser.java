@@ -5,6 +5,7 @@ import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Databases;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Refusal;
+import io.quorate.core.shard.auth.Authorizer;
 import io.quorate.core.shard.env.InternalErrors;
 import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.request.Address;
@@ -56,6 +57,8 @@ public final class RequestParser {
             return new Request(
                     connection, resolve(first, words), words, RequestOptions.NONE.in(database), ticket, address);
         }
+        // The refusal of a prefix may show the cluster's state, as that of `ONCE ~~` does.
+        Authorizer.checkLoggedIn(connection);
         Invocation its = errors.guard(first, () -> parse(words, database));
         checkPlace(connection, its, words[0]);
         return new Request(connection, its.command(), its.arguments(), its.options(), ticket, address);

@@ -7,6 +7,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.command.ReplyCodec;
 import io.quorate.core.once.Fingerprint;
 import io.quorate.core.once.OnceToken;
+import io.quorate.core.once.TokenMark;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.auth.Authorizer;
 import io.quorate.core.shard.blocking.BlockingRequests;
@@ -19,6 +20,7 @@ import io.quorate.core.shard.request.Invocation;
 import io.quorate.core.shard.request.Prefix;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.ShardContext;
+import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.table.Ack;
@@ -58,6 +60,10 @@ public record OncePrefix(ShardContext shard, TransactionCommands transactions, A
 
     @Override
     public Attachments parse(byte[][] words) {
+        if (TokenMark.isQuestion(words[1])) {
+            long index = shard.partitions().map().map(SlotMap::lastTableChange).orElse(0L);
+            throw TokenMark.renewal(index, words[1]);
+        }
         if (words[1].length > 0 && words[1].length <= TOKEN_BYTES_MAX) return TOKEN.of(words[1]);
         throw new Refusal("ERR a token of ONCE has 1 to " + TOKEN_BYTES_MAX + " bytes, not " + words[1].length);
     }
@@ -108,6 +114,7 @@ public record OncePrefix(ShardContext shard, TransactionCommands transactions, A
         Optional<Reply> first = token.firstReply();
         if (first.isPresent()) return repeat(request, execution, first.get());
         Keeping keeping = keepingOf(request); // nothing may refuse the token once the command has written
+        checkMark(request, bytes);
         byte[] ownKey = TokenPlace.ownKey(request, shard.partitions());
         if (ownKey != null) {
             OnceToken claim = token.claim(firstKeyOf(request));
@@ -139,6 +146,17 @@ public record OncePrefix(ShardContext shard, TransactionCommands transactions, A
             throw OnceToken.uncovered("its reply is about the connection");
         }
         return reply;
+    }
+
+    /// Refuses a marked token that is not stored here, if an earlier attempt may have stored it in another partition.
+    /// The caller has made sure that the table of the request's first key is not closing.
+    private void checkMark(Request request, byte[] token) {
+        long mark = TokenMark.of(token);
+        SlotMap map = mark == TokenMark.NONE ? null : shard.partitions().map().orElse(null);
+        if (map == null) return;
+        long index = map.lastTableChange();
+        if (mark == index || (mark < index && map.lastPrefixChange(firstKeyOf(request)) <= mark)) return;
+        throw TokenMark.renewal(index, token);
     }
 
     private Reply repeat(Request request, Execution execution, Reply first) {

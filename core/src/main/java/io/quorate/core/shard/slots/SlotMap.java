@@ -192,6 +192,17 @@ public interface SlotMap {
         return 0;
     }
 
+    /// The metadata's index when a table was last created, altered or dropped.
+    default long lastTableChange() {
+        return 0;
+    }
+
+    /// The metadata's index of the last change that may have given a key's prefix to the key's present table, or to
+    /// other partitions of that table. At most [#lastTableChange].
+    default long lastPrefixChange(byte[] key) {
+        return 0;
+    }
+
     /// True if a partition was dropped, because no table needed it any more.
     default boolean hasEnded(int partition) {
         return false;

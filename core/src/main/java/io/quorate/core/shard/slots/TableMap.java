@@ -81,6 +81,7 @@ public final class TableMap implements SlotMap {
 
     private long version;
     private long tablesIndex;
+    private long lastTableChange;
 
     /// @param newest supplies the metadata that this node knows now
     public TableMap(Supplier<Metadata> newest) {
@@ -416,6 +417,20 @@ public final class TableMap implements SlotMap {
     }
 
     @Override
+    public long lastTableChange() {
+        refresh();
+        return lastTableChange;
+    }
+
+    /// The keys of `default` change partitions only by moves, which take tokens along. It gets a prefix by a drop.
+    @Override
+    public long lastPrefixChange(byte[] key) {
+        refresh();
+        TableEntry entry = byPrefix.find(key);
+        return entry == null ? known.tables().lastGone() : entry.version();
+    }
+
+    @Override
     public long rewoundMillis() {
         return newest.get().tables().times().rewoundMillis();
     }
@@ -527,7 +542,8 @@ public final class TableMap implements SlotMap {
             placements.put(placement.of(), placement);
             for (Spans.Share share : placement.spans().shares()) spansIndex = Math.max(spansIndex, share.version());
         }
-        tablesIndex = Math.max(now.tables().index(), spansIndex);
+        lastTableChange = now.tables().index();
+        tablesIndex = Math.max(lastTableChange, spansIndex);
         leaderless = new TreeMap<>();
         now.leaderless().byId().forEach((id, placement) -> leaderless.put(placement.table(), id));
         areas = areas(now.partitioning());

@@ -20,7 +20,7 @@ class MovedRowsTest {
             0);
 
     private static boolean moves(MovedRows rows, String home) {
-        return moves(rows, "~~unique", home);
+        return moves(rows, "~~7~unique", home);
     }
 
     private static boolean moves(MovedRows rows, String token, String home) {
@@ -45,7 +45,8 @@ class MovedRowsTest {
         var usual = new MovedRows(
                 KeySpan.ALL, "default", new TreeSet<>(List.of("t")), GatheredKeys.Side.ALL, new TreeSet<>(), 0);
         assertThat(moves(usual, "order-1", "t:t:a")).isTrue();
-        assertThat(moves(usual, "~~unique", "t:t:a")).isFalse();
+        assertThat(moves(usual, "~~unmarked", "t:t:a")).isTrue();
+        assertThat(moves(usual, "~~7~unique", "t:t:a")).isFalse();
     }
 
     @Test

@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.control.metadata.LayoutPolicy;
+import io.quorate.core.identity.User;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.story.Story;
+import io.quorate.sim.workload.Replies;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A token of `ONCE` counts for the whole cluster, wherever the keys of its requests are.
 class TokenStoryTest {
@@ -126,5 +130,61 @@ class TokenStoryTest {
         story.awaitRest();
         assertThat(any(story, 3).ask("ONCE add INCR q:count")).isEqualTo(":1");
         assertThat(any(story, 3).ask("EXISTS q:count")).isEqualTo(":0");
+    }
+
+    /// A line of a [StoryClient] cannot have the character `~`.
+    private static String ask(StoryClient client, String line) {
+        return Replies.toString(client.call(List.of(line.split(" ", -1))));
+    }
+
+    private static String markIn(String refusal) {
+        assertThat(refusal).startsWith("-NEWMARK ~~");
+        return refusal.split(" ", -1)[1];
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "TABLE CREATE other; TABLE CREATE q partition=one n=2",
+                "TABLE CREATE q partition=one n=2; TABLE DROP q",
+                "TABLE CREATE q partition=one n=2; TABLE ALTER q partition=hash n=3 salt=2"
+            })
+    void aRandomTokenIsNotAppliedAgainAfterItsPrefixHasChangedPartitions(String before, String change) {
+        Story story = story(Rules.ALL, 4);
+        story.ask(before);
+        story.awaitRest();
+        String marked = "ONCE " + markIn(ask(any(story, 0), "ONCE ~~ PING")) + "random INCR q:marked";
+        String unmarked = "ONCE ~~random INCR q:unmarked";
+        for (int i = 0; i < 2; i++) {
+            assertThat(ask(any(story, i), marked)).isEqualTo(":1");
+            assertThat(ask(any(story, i), unmarked)).isEqualTo(":1");
+        }
+        story.ask("DEL q:marked q:unmarked");
+
+        assertThat(any(story, 0).ask(change)).isEqualTo("+OK");
+        story.awaitRest();
+
+        assertThat(ask(any(story, 1), unmarked)).isEqualTo(":1");
+        String mark = markIn(ask(any(story, 2), marked));
+        assertThat(any(story, 3).ask("EXISTS q:marked q:unmarked")).isEqualTo(":0");
+        assertThat(ask(any(story, 4), "ONCE " + mark + "next INCR q:marked")).isEqualTo(":1");
+    }
+
+    @Test
+    void aMarkOutlivesTheChangesOfOtherTablesAndCannotAnticipateOne() {
+        Story story = story(Rules.ALL, 4);
+        story.ask("TABLE CREATE q");
+        story.awaitRest();
+        String mark = markIn(ask(any(story, 0), "ONCE ~~ PING"));
+        story.ask("TABLE CREATE other");
+        story.awaitRest();
+
+        assertThat(ask(any(story, 1), "ONCE " + mark + "a INCR q:n")).isEqualTo(":1");
+        assertThat(ask(any(story, 2), "ONCE " + mark + "b INCR n")).isEqualTo(":1");
+        assertThat(ask(any(story, 3), "ONCE ~~999999~c INCR n")).startsWith("-NEWMARK");
+        StoryClient stranger = any(story, 4);
+        stranger.connection.logIn(User.ANONYMOUS);
+        assertThat(ask(stranger, "ONCE ~~ PING")).startsWith("-NOAUTH");
     }
 }
