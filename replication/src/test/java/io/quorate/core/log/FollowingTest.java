@@ -22,6 +22,7 @@ class FollowingTest {
     }
 
     private void sync() {
+        journal.written = journal.count;
         journal.synced = journal.count;
         log.progressed();
     }
@@ -146,10 +147,93 @@ class FollowingTest {
         assertThat(following.heardCount()).isEqualTo(2);
     }
 
+    // ---- Overrun ----
+
+    /// Acknowledges entry 1, and then syncs entries 2 and 3 while the log is overrun.
+    private void overrun() {
+        append(Position.START, entry(1, 1));
+        sync();
+        answer();
+        journal.isOverrun = true;
+        append(new Position(1, 1), entry(1, 2), entry(1, 3));
+        sync();
+    }
+
+    @Test
+    void anOverrunLogAcknowledgesNoFurtherEntries() {
+        overrun();
+        following.commit(2);
+        assertThat(answer()).isEqualTo(new Message.Accepted(9, 1, 1, 2, new LogLife(3, 0)));
+    }
+
+    @Test
+    void anOverrunLogReportsTheSyncOfEntriesThatItHasAcknowledgedAsWritten() {
+        append(Position.START, entry(1, 1));
+        journal.written = journal.count;
+        log.progressed();
+        assertThat(answer()).isEqualTo(new Message.Accepted(9, 1, 0, 0, new LogLife(3, 0)));
+        journal.isOverrun = true;
+        append(new Position(1, 1), entry(1, 2));
+        sync();
+        assertThat(answer()).isEqualTo(new Message.Accepted(9, 1, 1, 0, new LogLife(3, 0)));
+    }
+
+    @Test
+    void aFollowerThatHoldsEntriesBackAnswersOnceInEachTick() {
+        overrun();
+        answer();
+        assertThat(following.isAnswerDue()).isFalse();
+        assertThat(following.isAtRest()).isFalse();
+        following.tick();
+        assertThat(following.isAnswerDue()).isTrue();
+    }
+
+    @Test
+    void entriesThatWereHeldBackAreAcknowledgedUnaskedOnceTheOverrunEnds() {
+        overrun();
+        answer();
+        journal.isOverrun = false;
+        assertThat(following.isAnswerDue()).isTrue();
+        assertThat(answer()).isEqualTo(new Message.Accepted(9, 3, 3, 0, new LogLife(3, 0)));
+        assertThat(following.isAnswerDue()).isFalse();
+        assertThat(following.isAtRest()).isTrue();
+    }
+
+    @Test
+    void anOverrunLogWithoutNewEntriesIsAtRest() {
+        append(Position.START, entry(1, 1));
+        sync();
+        answer();
+        journal.isOverrun = true;
+        assertThat(answer().synced()).isEqualTo(1);
+        assertThat(following.isAtRest()).isTrue();
+    }
+
+    @Test
+    void anOverrunLogDoesNotRepeatAnAcknowledgementToTheLeaderOfANewerEpoch() {
+        overrun();
+        answer();
+        following.beginAnew();
+        assertThat(following.isAtRest()).isTrue();
+        assertThat(answer().written()).isZero();
+    }
+
+    @Test
+    void anOverrunLogThatIsDroppedOwesNoAnswer() {
+        overrun();
+        answer();
+        log.drop();
+        following.end();
+        journal.isOverrun = false;
+        assertThat(following.isAnswerDue()).isFalse();
+    }
+
     private static final class UrgentJournal implements Journal {
         private final List<Boolean> urgent = new ArrayList<>();
         private long count;
+        private long written;
         private long synced;
+        private boolean isOverrun;
 
         @Override
         public long record(JournalRecord record, boolean isUrgent) {
@@ -159,12 +243,17 @@ class FollowingTest {
 
         @Override
         public long writtenLsn() {
-            return synced;
+            return written;
         }
 
         @Override
         public long syncedLsn() {
             return synced;
+        }
+
+        @Override
+        public boolean isOverrun() {
+            return isOverrun;
         }
     }
 
