@@ -24,7 +24,7 @@ class ElectionTest {
     private record Sent(NodeId to, Message message) {}
 
     private final List<Sent> sent = new ArrayList<>();
-    private final Peers peers = (to, message) -> sent.add(new Sent(to, message));
+    private final HandPeers peers = new HandPeers((to, message) -> sent.add(new Sent(to, message)));
     private final HandJournal journal = new HandJournal();
     private final Replica replica = Replica.voting(
             new ReplicaPorts(
@@ -75,6 +75,16 @@ class ElectionTest {
     }
 
     // ---- Candidacy ----
+
+    @Test
+    void aVoterWithAFullDiskStandsOnlyIfNoMajorityHasRoom() {
+        peers.fillDisk(ONE);
+        election.tick(TIMEOUT);
+        assertThat(said(Message.PreVote.class)).isEmpty();
+        peers.fillDisk(TWO);
+        election.tick(2 * TIMEOUT);
+        assertThat(said(Message.PreVote.class)).hasSize(2);
+    }
 
     @Test
     void whoHasHeardNothingForTheTimeoutAsksTheOthersAndAgainAfterThat() {

@@ -190,4 +190,14 @@ class FollowerTest {
         follower.goOnFrom(5, LIFE, 100);
         assertThat(ticksUntilOverdue()).isEqualTo(2);
     }
+
+    @Test
+    void anEntryIsDueOneToTwoPeriodsAfterItsCommit() {
+        List<Long> due = new ArrayList<>();
+        for (long committed = 11; committed <= 16; committed++) {
+            follower.aged(2, committed);
+            due.add(follower.dueOffset());
+        }
+        assertThat(due).containsExactly(4L, 4L, 4L, 12L, 12L, 14L);
+    }
 }

@@ -180,4 +180,27 @@ class InterimTest {
         interim.look(2 * SECOND - 1);
         assertThat(again).hasSize(1);
     }
+
+    @Test
+    void aLookIsDueFromTheStartOfAHandOverToItsEnd() {
+        cluster.lead(1, 1);
+        assertThat(interim.isDue()).isFalse();
+        interim.handOver(OTHER, 0);
+        interim.look(0);
+        assertThat(interim.isDue()).isTrue();
+        interim.look(SECOND);
+        assertThat(interim.isDue()).isFalse();
+    }
+
+    @Test
+    void aLookIsDueFromTheStartOfATakeoverUntilItsWaitIsOver() {
+        assertThat(interim.isDue()).isFalse();
+        cluster.isolate(1);
+        cluster.hand(1, 1);
+        assertThat(interim.isDue()).isTrue();
+        interim.look(0);
+        assertThat(interim.isDue()).isTrue();
+        interim.look(SECOND);
+        assertThat(interim.isDue()).isFalse();
+    }
 }

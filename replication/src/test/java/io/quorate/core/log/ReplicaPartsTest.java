@@ -2,6 +2,7 @@ package io.quorate.core.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.identity.Lineage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.rule.Rules;
@@ -30,8 +31,17 @@ class ReplicaPartsTest {
 
         @Override
         public void open(Consumer<View> then) {
+            then.accept(view());
+        }
+
+        @Override
+        public Chunks roll(ReplicaLog log, Rules rules) {
+            return view();
+        }
+
+        private View view() {
             events.add("open");
-            then.accept(new View() {
+            return new View() {
                 @Override
                 public Coverage coverage() {
                     return coverage;
@@ -44,7 +54,7 @@ class ReplicaPartsTest {
                 public void close() {
                     events.add("close");
                 }
-            });
+            };
         }
 
         @Override
@@ -79,6 +89,7 @@ class ReplicaPartsTest {
     }
 
     private final List<Sent> sent = new ArrayList<>();
+    private final HandPeers peers = new HandPeers((to, message) -> sent.add(new Sent(to, message)));
     private final HandJournal journal = new HandJournal();
     private final CountedSnapshots snapshots = new CountedSnapshots();
     private final Replica replica = new Replica(
@@ -87,7 +98,7 @@ class ReplicaPartsTest {
                     0,
                     new Confirmations(SELF, (_, _) -> {}, LeaseTerms.NONE, () -> 0, Rules.ALL),
                     journal,
-                    (to, message) -> sent.add(new Sent(to, message))),
+                    peers),
             new HandCluster.Silent(),
             snapshots,
             new LogLimits(WINDOW_BYTES, WINDOW_BYTES),
@@ -210,6 +221,42 @@ class ReplicaPartsTest {
         assertThat(election.isLeading()).isFalse();
     }
 
+    /// Commits one more entry with node 2 alone, which learns of the commit.
+    private void commitWithTwo(Reign reign) {
+        long offset = reign.append(new byte[1], false, true);
+        sync();
+        replica.endTurn();
+        replica.receive(TWO, new Message.Accepted(3, offset, offset, offset - 1, new LogLife(1, 0)));
+        replica.receive(TWO, new Message.Accepted(3, offset, offset, offset, new LogLife(1, 0)));
+    }
+
+    @Test
+    void aFollowerThatLagsALittleKeepsUpUntilItIsOverdue() {
+        Reign reign = lead();
+        commitWithTwo(reign);
+        assertThat(reign.keepsUp(THREE)).isTrue();
+        replica.tick();
+        replica.tick();
+        assertThat(reign.keepsUp(THREE)).isFalse();
+    }
+
+    @Test
+    void aLeaderIsAtRestOnlyWhileNoFollowerLacksAnything() {
+        Reign reign = lead();
+        assertThat(replica.isAtRest()).isTrue();
+        commitWithTwo(reign);
+        assertThat(replica.isAtRest()).isFalse();
+    }
+
+    @Test
+    void aFollowerIsAtRestOnlyWhileNoEntryWaitsForItsDisk() {
+        follow(1);
+        assertThat(replica.isAtRest()).isTrue();
+        var entry = new Entry(new Position(3, 2), false, new byte[0]);
+        replica.receive(TWO, new Message.Append(3, new Position(3, 1), List.of(entry), 1));
+        assertThat(replica.isAtRest()).isFalse();
+    }
+
     // ---- Leaders ----
 
     @Test
@@ -296,6 +343,40 @@ class ReplicaPartsTest {
         assertThat(snapshots.events).startsWith("open", "close");
     }
 
+    @Test
+    void theSourceOfARollingSnapshotThatNobodyReadsIsClosedAfterAWhile() {
+        follow(3);
+        replica.receive(THREE, new Message.Fetch(3, SnapshotId.rolling(SELF), SnapshotChunk.BEGINNING));
+        for (int tick = 0; tick < 200 && !replica.isAtRest(); tick++) replica.tick();
+        assertThat(snapshots.events).containsExactly("open", "close");
+    }
+
+    @Test
+    void theEntriesThatTheReceiverOfARollingSnapshotAwaitsAreNotReleased() {
+        follow(3);
+        for (long awaited = 0; awaited <= 3; awaited++) {
+            replica.receive(THREE, new Message.Awaits(3, awaited));
+            replica.release(new Position(3, 3), Long.MAX_VALUE);
+            assertThat(replica.log().base().offset()).isEqualTo(awaited);
+        }
+    }
+
+    @Test
+    void aDistantFollowerGetsItsSnapshotFromItsRegionAndTheLeaderKeepsTheEntriesBehindIt() {
+        peers.moveAbroad(TWO);
+        peers.moveAbroad(THREE);
+        Reign reign = lead();
+        commitWithTwo(reign);
+        replica.release(new Position(3, 2), Long.MAX_VALUE);
+        replica.receive(THREE, new Message.Mismatched(3, Position.START, EpochHistory.EMPTY, new LogLife(2, 0)));
+        replica.endTurn();
+        assertThat(sent).contains(new Sent(TWO, new Message.Delegate(3, THREE, 2)));
+        assertThat(receivers(Message.Offer.class)).isEmpty();
+        commitWithTwo(reign);
+        replica.release(new Position(3, 3), Long.MAX_VALUE);
+        assertThat(replica.log().base()).isEqualTo(new Position(3, 2));
+    }
+
     private void offerASnapshot() {
         follow(3);
         replica.release(new Position(3, 3), Long.MAX_VALUE);
@@ -318,6 +399,15 @@ class ReplicaPartsTest {
         receiveAPiece();
         replica.retire(4);
         assertThat(snapshots.events).startsWith("begin", "discard");
+    }
+
+    @Test
+    void partOfASnapshotOutlastsANewEpochButNotARebuild() {
+        receiveAPiece();
+        replica.receive(TWO, new Message.Fence(4, LEADER));
+        assertThat(snapshots.events).containsExactly("begin");
+        replica.receive(TWO, new Message.Fence(Lineage.after(4), LEADER));
+        assertThat(snapshots.events).containsExactly("begin", "discard");
     }
 
     private void receiveAPiece() {

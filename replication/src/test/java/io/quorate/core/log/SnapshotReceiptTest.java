@@ -19,8 +19,12 @@ class SnapshotReceiptTest {
     private final SlowDisk disk = new SlowDisk();
     private final List<Message> sent = new ArrayList<>();
     private final AnythingWanted owner = new AnythingWanted();
-    private final SnapshotReceipt receipt =
-            new SnapshotReceipt(disk, (_, message) -> sent.add(message), Rules.ALL, owner);
+    private final List<NodeId> receivers = new ArrayList<>();
+    private final HandPeers peers = new HandPeers((to, message) -> {
+        receivers.add(to);
+        sent.add(message);
+    });
+    private final SnapshotReceipt receipt = new SnapshotReceipt(disk, peers, Rules.ALL, owner);
 
     @Test
     void offersAloneAskNothingOfTheDisk() {
@@ -147,6 +151,65 @@ class SnapshotReceiptTest {
         disk.complete();
         assertThat(disk.asked).containsExactly("begin 1", "receive", "discard");
         assertThat(receipt.isInstalling()).isFalse();
+    }
+
+    @Test
+    void aChunkOfADistantSenderThatComesEarlyIsStoredInItsTurn() {
+        peers.moveAbroad(SENDER);
+        offer(1);
+        var last = new SnapshotChunk(new byte[] {1}, new byte[0], new byte[] {8});
+        receipt.chunk(new Message.Chunk(EPOCH, snapshot(1).id(), last));
+        assertThat(disk.asked).isEmpty();
+        chunk(1);
+        disk.complete();
+        disk.complete();
+        assertThat(disk.asked).containsExactly("begin 1", "receive", "receive", "install");
+    }
+
+    @Test
+    void aDistantSenderIsAskedAgainOnlyAfterTwoRoundTrips() {
+        peers.moveAbroad(SENDER);
+        offer(1);
+        for (int tick = 0; tick < 2 * HandPeers.ROUND_TRIP_TICKS; tick++) {
+            offer(1);
+            receipt.tick(EPOCH);
+        }
+        assertThat(sent).hasSize(1);
+        receipt.tick(EPOCH);
+        assertThat(sent).hasSize(2);
+    }
+
+    @Test
+    void aRollingSnapshotGoesOnWithAnotherSenderButNotWithAView() {
+        receiveARollingChunk();
+        var other = new NodeId(7);
+        var rolling = new Snapshot(SnapshotId.rolling(new ProcessId(other, 1)), Coverage.NOTHING);
+        receipt.offered(other, new Message.Offer(EPOCH + 1, rolling));
+        assertThat(receivers).last().isEqualTo(other);
+        assertThat(((Message.Fetch) sent.getLast()).after()).isNotEmpty();
+        receipt.offered(other, new Message.Offer(EPOCH + 1, snapshot(1)));
+        assertThat(((Message.Fetch) sent.getLast()).after()).isEmpty();
+    }
+
+    @Test
+    void theSenderAndTheLeaderAreAskedToKeepTheEntriesBehindARollingSnapshot() {
+        var leader = new NodeId(7);
+        offer(0);
+        receipt.remind(EPOCH, Optional.of(leader));
+        assertThat(sent).as("before the first chunk").noneMatch(Message.Awaits.class::isInstance);
+        receiveARollingChunk();
+        sent.clear();
+        receivers.clear();
+        receipt.remind(EPOCH, Optional.of(leader));
+        assertThat(receivers).containsExactly(SENDER, leader);
+        assertThat(sent).containsOnly(new Message.Awaits(EPOCH, 40));
+    }
+
+    private void receiveARollingChunk() {
+        offer(0);
+        var chunk = RollingSourceTest.chunk(SnapshotChunk.BEGINNING, true, 40);
+        receipt.chunk(new Message.Chunk(EPOCH, snapshot(0).id(), chunk));
+        disk.complete();
     }
 
     private void offer(long number) {

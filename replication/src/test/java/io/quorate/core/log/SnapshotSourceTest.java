@@ -23,8 +23,8 @@ class SnapshotSourceTest {
     private final ReplicaLog log = new ReplicaLog(journal, new LossLedger(journal, Rules.ALL), Rules.ALL);
     private final OpenedViews views = new OpenedViews();
     private final List<Sent> sent = new ArrayList<>();
-    private final SnapshotSource source = new SnapshotSource(
-            SELF, views, log, (to, message) -> sent.add(new Sent(to, message)), LogLimits.DEFAULT, Rules.ALL);
+    private final HandPeers peers = new HandPeers((to, message) -> sent.add(new Sent(to, message)));
+    private final SnapshotSource source = new SnapshotSource(SELF, views, log, peers, LogLimits.DEFAULT, Rules.ALL);
 
     private static Coverage coverage(long offset) {
         return new Coverage(new Position(1, offset), EpochHistory.EMPTY.with(new Position(1, 1)), 0);
@@ -73,6 +73,38 @@ class SnapshotSourceTest {
         assertThat(sent).containsExactly(new Sent(TWO, new Message.Chunk(7, new SnapshotId(SELF, 1), chunk)));
         source.fetch(TWO, fetch(1));
         assertThat(view.reads).hasSize(2);
+    }
+
+    @Test
+    void aDistantReceiverIsSentChunksAheadWithOneReadAtATime() {
+        peers.moveAbroad(TWO);
+        source.offer(TWO, 7);
+        View view = open(5);
+        sent.clear();
+        source.fetch(TWO, fetch(1));
+        source.fetch(TWO, fetch(1));
+        assertThat(view.reads).hasSize(1);
+        var first = new SnapshotChunk(SnapshotChunk.BEGINNING, new byte[] {1}, new byte[] {7});
+        var second = new SnapshotChunk(new byte[] {1}, new byte[] {2}, new byte[] {8});
+        view.reads.removeFirst().accept(first);
+        view.reads.removeFirst().accept(second);
+        assertThat(view.reads).isEmpty();
+        var id = new SnapshotId(SELF, 1);
+        assertThat(sent)
+                .extracting(Sent::message)
+                .containsExactly(new Message.Chunk(7, id, first), new Message.Chunk(7, id, second));
+    }
+
+    @Test
+    void aDelegateReplacesAViewThatTheLeadersLogDoesNotContinue() {
+        source.offer(TWO, 7);
+        View view = open(5);
+        source.offerFrom(5, THREE, 7);
+        assertThat(sent).last().isEqualTo(new Sent(THREE, offered(1, 5)));
+        source.offerFrom(6, THREE, 7);
+        assertThat(view.isClosed).isTrue();
+        open(6);
+        assertThat(sent).last().isEqualTo(new Sent(THREE, offered(2, 6)));
     }
 
     @Test
