@@ -2,6 +2,7 @@ package io.quorate.core.store;
 
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import io.quorate.core.wire.MalformedException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -44,6 +45,8 @@ public final class DatabaseCounts {
         DatabaseCounts counts = NONE.copy();
         while (source.remaining() > 0) {
             int database = source.getByte();
+            if (database % OF_HASHES >= RowKey.DATABASES_MAX)
+                throw new MalformedException("counts of the database " + database % OF_HASHES);
             if (database >= OF_HASHES) {
                 counts.timedHashes[database - OF_HASHES] = source.getVarint();
             } else {

@@ -133,7 +133,8 @@ class TxnCodecTest {
         "an unknown kind, 7f, ''",
         "an unknown acknowledgement level, 05, 0803",
         "a partition beyond the range of int, 0b, 8080808008",
-        "an empty row key, 10, 00"
+        "an empty row key, 10, 00",
+        "counts of a database that does not exist, 1f, 06070000000000000000000000000320010000"
     })
     void aMalformedMessageIsRefused(String why, String kind, String fields) {
         var sink = new ByteSink(64);
