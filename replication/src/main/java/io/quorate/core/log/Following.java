@@ -22,7 +22,7 @@ final class Following {
     /// True if an answer to the leader is due.
     private boolean isAnswerDue;
     /// The offset that was acknowledged as written in the last answer.
-    private long acknowledged;
+    private long answeredOffset;
     /// True if the last answer has left entries out, because the log was overrun.
     private boolean isHoldingBack;
     /// Number of appends and snapshot offers received.
@@ -192,9 +192,10 @@ final class Following {
         isAnswerDue = false;
         long most = rules.hold(Rule.ACCEPTED_IS_MATCHED) ? matched : Long.MAX_VALUE;
         long written = Math.min(most, log.written());
-        isHoldingBack = written > acknowledged && log.isOverrun();
-        if (!isHoldingBack) acknowledged = written;
-        return new Message.Accepted(epoch, acknowledged, Math.min(acknowledged, log.synced()), log.committed(), life);
+        isHoldingBack = written > answeredOffset && log.isOverrun();
+        if (!isHoldingBack) answeredOffset = written;
+        return new Message.Accepted(
+                epoch, answeredOffset, Math.min(answeredOffset, log.synced()), log.committed(), life);
     }
 
     /// Tells the leader of an epoch where this log ends, because it lacks the entry before an append.

@@ -53,6 +53,9 @@ class ReplicaTextTest {
             "backlogs",
             "awaitedOffset",
             "attemptCount",
+            // Only an overrun journal uses these, and the explorer has none.
+            "answeredOffset",
+            "isHoldingBack",
             // Checkpoints only determine how much of the journal is kept.
             "checkpoints");
 
