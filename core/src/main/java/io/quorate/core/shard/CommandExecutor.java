@@ -58,8 +58,10 @@ final class CommandExecutor {
 
     /// Runs a request, or its next piece, unless another request keeps its keys.
     Verdict execute(Request request) {
+        Verdict verdict = features.replyRoom.admitAhead(request);
+        if (!verdict.goesOn()) return verdict;
         Run run = chooseRun(request);
-        Verdict verdict = run.begin(request);
+        verdict = run.begin(request);
         if (!verdict.goesOn()) return verdict;
         Run.Ended ended = run.ended();
         if (ended != null) return runAndCommit(request, ended.execution(), ended, ended.beganNanos());

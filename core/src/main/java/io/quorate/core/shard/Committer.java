@@ -40,7 +40,7 @@ record Committer(ShardContext shard, Features features, Responder responder) {
 
     /// Drops a run whose reply is too large, or has no room yet.
     private Verdict admitReply(Request request, Execution execution, Reply reply, long beganNanos) {
-        long bytes = ReplyRoom.sizeOf(request, reply);
+        long bytes = features.replyRoom.sizeOf(request, reply);
         if (bytes == 0 || request.run().isUnderWay(request)) return CONTINUE;
         String bound = features.replyRoom.exceededBy(reply, bytes);
         if (bound != null) return request.run().tooLarge(request, execution, bound, beganNanos);

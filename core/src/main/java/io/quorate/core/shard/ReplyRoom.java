@@ -14,13 +14,18 @@ import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.shard.request.WaitReason;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Has requests wait until the shard's [ReplyMemory] has room for their replies.
 ///
 /// The size of a reply is known only after the run. A run has no effect before it is committed, so a run whose reply
 /// does not fit is dropped, and made again in its turn. The same holds for the rows that are fetched for a run.
+///
+/// A command about the node or the connection may have its effect in the run, which therefore cannot be dropped. If the
+/// last reply of such a command was large, it waits for as much room before it runs.
 final class ReplyRoom {
     private static final Tag<Claim> CLAIM = new Tag<>();
 
@@ -38,6 +43,9 @@ final class ReplyRoom {
 
     /// The claims that are in line or have had their turn, until their requests have run.
     private final Set<Claim> open = new LinkedHashSet<>();
+
+    /// The size of the last reply of each command that is not about data, by the command's name, if it was large.
+    private final Map<String, Long> largeBytes = new TreeMap<>();
 
     private long toldNanos;
 
@@ -78,17 +86,29 @@ final class ReplyRoom {
         replyBytesMax = Math.max(REPLY_BYTES_MAX_LEAST, readBytesMax + readBytesMax / 4);
     }
 
-    /// The size of a run's reply as far as it counts here. A command about the node or the connection may have had its
-    /// effect in the run, and so cannot be dropped.
-    static long sizeOf(Request request, Reply reply) {
+    /// The size of a run's reply as far as the run may be dropped for it.
+    long sizeOf(Request request, Reply reply) {
         long bytes = reply instanceof Reply.Continued ? ReplyMemory.SMALL_BYTES + 1 : ReplySize.of(reply);
-        if (bytes <= ReplyMemory.TINY_BYTES) return 0;
+        if (isAboutData(request)) return bytes <= ReplyMemory.TINY_BYTES ? 0 : bytes;
+        boolean isLarge = bytes > ReplyMemory.SMALL_BYTES && !(reply instanceof Reply.Continued);
+        if (isLarge) largeBytes.put(request.command().name(), bytes);
+        else largeBytes.remove(request.command().name());
+        return 0;
+    }
+
+    private static boolean isAboutData(Request request) {
         Command command = request.command();
-        boolean isAboutData = !command.keys().isEmpty()
+        return !command.keys().isEmpty()
                 || command.is(Command.Flag.READONLY)
                 || request.isExec()
                 || request.sharing() != null;
-        return isAboutData ? bytes : 0;
+    }
+
+    /// Lets a request run unless its run could not be dropped, and its reply may find no room.
+    Verdict admitAhead(Request request) {
+        if (largeBytes.isEmpty() || isAboutData(request)) return CONTINUE;
+        Long bytes = largeBytes.get(request.command().name());
+        return bytes == null ? CONTINUE : admit(request, bytes);
     }
 
     /// The bound that a reply exceeds, as in "may answer at most 5 bytes"; null if there is none. A reply may be far

@@ -2,6 +2,7 @@ package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.command.Command;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.ReplySize;
 import io.quorate.core.identity.User;
@@ -12,6 +13,7 @@ import io.quorate.core.shard.request.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -85,6 +87,20 @@ class ReplyMemoryTest {
                 return User.DEFAULT;
             }
         }
+    }
+
+    @Test
+    void aCommandAboutTheNodeWaitsAheadOfItsOnlyRunOnceItsReplyWasLarge() {
+        var runs = new AtomicInteger();
+        Command listing = Command.named("listing").arity(1).does(_ -> {
+            runs.incrementAndGet();
+            return Reply.bulk(VALUE.repeat(VALUES));
+        });
+        Node node = Node.serving(Node.CONFIG, listing);
+        var readers = new Readers(node.shard);
+        for (int i = 0; i < CLIENTS; i++) readers.say("LISTING");
+        readers.readAll(node::tick);
+        assertThat(runs).hasValue(CLIENTS);
     }
 
     private static Node withData() {
