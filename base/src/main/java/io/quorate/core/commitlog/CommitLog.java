@@ -52,6 +52,7 @@ public final class CommitLog {
     private boolean isFailed;
 
     private long appendedLsn;
+    private long appendedBytes;
     private long writtenLsn;
     /// Highest LSN up to which all records are durable. Invariant: `durableLsn <= writtenLsn <= appendedLsn`.
     private long durableLsn;
@@ -114,7 +115,9 @@ public final class CommitLog {
     /// @return LSN of the record, which is never written if the disk has failed
     public long append(int partition, long epoch, long offset, Payload payload, boolean sync) {
         // Messages and timers still arrive while a failed node shuts down.
+        int before = gathering.size();
         if (!isFailed) gathering.add(partition, epoch, offset, payload, sync);
+        appendedBytes += gathering.size() - before;
         return ++appendedLsn;
     }
 
@@ -171,6 +174,11 @@ public final class CommitLog {
     /// LSN of the last record; 0 before the first.
     public long appendedLsn() {
         return appendedLsn;
+    }
+
+    /// Bytes of the records that this process has appended.
+    public long appendedBytes() {
+        return appendedBytes;
     }
 
     /// LSN up to which all records were handed to the operating system, and survive a crash of the process.

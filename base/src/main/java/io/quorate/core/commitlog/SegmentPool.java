@@ -150,6 +150,8 @@ final class SegmentPool {
         spares.add(spare);
         hasFoundNoSpace = false;
         if (has(wantedBytes)) wantedBytes = 0;
+        // A batch grows while it waits. If it has outgrown the segment made for it, the next one leaves room.
+        else if (spare.bytes > config.segmentBytes()) wantedBytes *= 2;
         owner.poolChanged();
         work();
     }

@@ -60,6 +60,21 @@ class SegmentPoolTest {
     }
 
     @Test
+    void aBatchThatKeepsGrowingGetsItsSegment() {
+        SegmentPool pool = pool();
+        disk.done();
+        long bytes = 10L * SEGMENT_BYTES;
+        for (int made = 0; made < 2; made++) {
+            pool.want(bytes);
+            bytes += SEGMENT_BYTES;
+            pool.want(bytes);
+            disk.done();
+        }
+        assertThat(pool.has(bytes)).isTrue();
+        assertThat(disk.asked).isEmpty();
+    }
+
+    @Test
     void aFullDiskIsToldAndADeletedFileMakesRoom() {
         SegmentPool pool = pool();
         disk.answer(new Disk.Outcome.NoSpace("full"));

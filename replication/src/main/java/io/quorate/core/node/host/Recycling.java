@@ -40,11 +40,11 @@ public final class Recycling {
 
     /// Records up to this LSN are noted as no longer needed.
     private long notedLsn;
-    /// LSN of the last record when the last round began.
-    private long roundLsn;
-    /// Bytes of the checkpoints recorded by the last round. They do not count towards the next round: with full
-    /// loss ledgers they may exceed the amount that starts one, and rounds would never end.
-    private long checkpointBytes;
+    /// [Replicas#appendedBytes()] when the last round began, plus the bytes of its checkpoints. These do not count
+    /// towards the next round: with full loss ledgers they may exceed the amount that starts one, and rounds would
+    /// never end.
+    private long roundBytes;
+
     private boolean isUnderWay;
     /// True while the round waits for disk space. Writes do not wait then: only deletions can end that state.
     private boolean lacksSpace;
@@ -59,7 +59,7 @@ public final class Recycling {
         this.replicas = replicas;
         this.everyBytes = everyBytes;
         notedLsn = notedLsn(store);
-        roundLsn = notedLsn;
+        roundBytes = -replicas.loggedBytesAbove(notedLsn);
         replicas.overrunIf(this::isOverrun);
     }
 
@@ -86,13 +86,13 @@ public final class Recycling {
     }
 
     private boolean isOverrun() {
-        return isUnderWay && !lacksSpace && replicas.loggedBytesAbove(roundLsn) > overrunBytes;
+        return isUnderWay && !lacksSpace && replicas.appendedBytes() - roundBytes > overrunBytes;
     }
 
     private void roundAt(long bytes) {
-        if (isUnderWay || replicas.loggedBytesAbove(roundLsn) - checkpointBytes < bytes) return;
+        if (isUnderWay || replicas.appendedBytes() - roundBytes < bytes) return;
         isUnderWay = true;
-        roundLsn = replicas.appendedLsn();
+        roundBytes = replicas.appendedBytes();
         note(replicas.oldestNeededLsn() - 1);
     }
 
@@ -115,21 +115,16 @@ public final class Recycling {
             replicas.recycleBelow(lsn + 1);
             limitBacklogs();
             long recentLsn = lsnBelowNewest(everyBytes / 2);
-            long bytes = replicas.loggedBytesAbove(roundLsn);
+            long bytes = replicas.appendedBytes();
             flushes.forEach((number, flushed) -> {
                 flushed.accept(recentLsn);
                 replicas.touch(number);
             });
-            checkpointBytes = replicas.loggedBytesAbove(roundLsn) - bytes;
-            release(() -> isUnderWay = false);
+            roundBytes += replicas.appendedBytes() - bytes;
+            boolean wasOverrun = isOverrun();
+            isUnderWay = false;
+            if (wasOverrun) env.roomChanged();
         });
-    }
-
-    /// Makes a change that ends an overrun, and wakes the writes that have waited.
-    private void release(Runnable change) {
-        boolean wasOverrun = isOverrun();
-        change.run();
-        if (wasOverrun) env.roomChanged();
     }
 
     /// Gives up the largest backlogs until the others fit into their memory together.
@@ -163,7 +158,8 @@ public final class Recycling {
                 yield true;
             }
             case OrderedStore.Outcome.NoSpace _ -> {
-                release(() -> lacksSpace = true);
+                lacksSpace = true;
+                env.roomChanged();
                 env.schedule(RETRY_NANOS, again);
                 yield false;
             }

@@ -510,6 +510,11 @@ public final class Replicas {
         return isOverrun.getAsBoolean();
     }
 
+    /// See [CommitLog#appendedBytes()].
+    long appendedBytes() {
+        return log.appendedBytes();
+    }
+
     /// Approximate bytes of the commit log behind an LSN.
     long loggedBytesAbove(long lsn) {
         return log.bytesAbove(lsn);

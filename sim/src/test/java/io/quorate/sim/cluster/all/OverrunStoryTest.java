@@ -11,6 +11,7 @@ import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.story.Story;
 import java.util.Objects;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -51,6 +52,21 @@ class OverrunStoryTest {
             assertThat(story.askAt(leader, "SET k " + VALUE)).isEqualTo(Reply.OK);
             for (SimNode<NodeProcess> node : story.run.fleet().nodes())
                 assertThat(keptBytes(node)).isLessThan(4 * ROUND_BYTES);
+        }
+    }
+
+    @Test
+    void aRecordThatWaitsForItsSegmentStartsOnlyOneRound() {
+        story.awaitRest();
+        SimNode<NodeProcess> leader = story.node(story.leader(0).node());
+        for (SimNode<NodeProcess> node : story.run.fleet().nodes()) {
+            node.disk().answerWithin(100 * MILLI);
+            node.machine().store().answerWithin(MILLI / 10);
+        }
+        assertThat(story.askAt(leader, "SET k " + "v".repeat(3 * ROUND_BYTES))).isEqualTo(Reply.OK);
+        for (SimNode<NodeProcess> node : story.run.fleet().nodes()) {
+            // Each round records a checkpoint.
+            assertThat(node.running().node().replicas().appendedLsn()).isLessThan(100);
         }
     }
 
