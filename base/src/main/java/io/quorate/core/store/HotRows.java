@@ -42,7 +42,7 @@ final class HotRows {
 
     private boolean isEmpty = true;
 
-    /// The place that was emptied last to make room.
+    /// The place that is emptied next to make room.
     private int hand;
 
     /// @param bytesMax most memory for values
@@ -62,7 +62,7 @@ final class HotRows {
         int length = version.value().length;
         if (length < VALUE_BYTES_MIN || length > bytesMax || !fits(version.key)) return;
         if (reads.count(version.key.hashCode()) < READS_MIN) return;
-        while (bytes + length > bytesMax) empty(hand = hand + 1 & PLACES - 1);
+        for (; bytes + length > bytesMax; hand = (hand + 1) % PLACES) empty(hand);
         Entry entry = entryOf(partition, version.key);
         if (entry.version != null) return;
         entry.version = version;

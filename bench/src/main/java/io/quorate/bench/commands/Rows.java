@@ -57,7 +57,7 @@ final class Rows {
                     add(rows, command, example, large);
             }
         }
-        rows.sort(Comparator.comparing((Row row) -> -row.size()).thenComparing(Row::keys));
+        rows.sort(Comparator.comparingInt((Row row) -> -row.size()).thenComparing(Row::keys));
         return rows;
     }
 
