@@ -110,8 +110,9 @@ public final class ClassArchive implements BeforeAllCallback, BeforeEachCallback
                 jars.add(entry);
                 continue;
             }
-            // `Walls` reads this class path, and knows tests by the name of their jar.
-            String name = jars.size() + (entry.endsWith("test-classes") ? "-tests.jar" : ".jar");
+            // `Walls` reads this class path, and knows tests by the name of their jar. `Released` leaves out all
+            // jars with this prefix.
+            String name = "quorate-" + jars.size() + (entry.endsWith("test-classes") ? "-tests.jar" : ".jar");
             String jar = folder.resolve(name).toString();
             int status = ToolProvider.findFirst("jar")
                     .orElseThrow()

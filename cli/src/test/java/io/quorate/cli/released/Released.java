@@ -49,6 +49,7 @@ final class Released {
         return System.getProperty("java.class.path");
     }
 
+    /// False for today's classes, which would stand in for any that the last release lacks.
     private static boolean isLibrary(String entry) {
         String name = Path.of(entry).getFileName().toString();
         return name.endsWith(JAR) && !name.startsWith("quorate-");
