@@ -102,7 +102,8 @@ public final class ClusterNode implements PeerListener, Membership {
             CommandObserver observer) {}
 
     /// Between two rounds of recycling the commit log holds at most this fraction of the heap. Twice as much may be in
-    /// memory, and half as much again while a follower gets a snapshot.
+    /// memory, and half as much again while a follower gets a snapshot. Small entries take two to three times their
+    /// size there.
     private static final int HEAP_SHARE_OF_LOG = 10;
 
     /// Interval of the signal that this thread is alive; shorter than that of the heartbeats.

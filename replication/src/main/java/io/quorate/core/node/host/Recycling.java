@@ -50,7 +50,7 @@ public final class Recycling {
     private boolean lacksSpace;
 
     /// @param everyBytes bytes appended to the commit log between two rounds. Twice as much is kept on disk, and
-    ///     read after a crash; one and a half times as much is in memory
+    ///     read after a crash; about as much may be in memory
     public Recycling(NodeEnv env, OrderedStore store, Replicas replicas, long everyBytes, LogLimits limits) {
         overrunBytes = limits.viewBytesMax();
         backlogBytesMax = 2 * limits.viewBytesMax();

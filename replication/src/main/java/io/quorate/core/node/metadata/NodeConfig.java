@@ -18,7 +18,7 @@ import java.time.Duration;
 ///     length of a lease. That is at most the election time-out, for which it waits anyway
 /// @param logLimits bounds on how much is sent at once
 /// @param recycleEveryBytes bytes appended to the commit log between two rounds of recycling: about twice as much is
-///     kept on disk, and up to one and a half times as much in memory
+///     kept on disk, and about as much in memory
 /// @param quorum times of partitions without leaders
 public record NodeConfig(
         MembershipConfig membership,
