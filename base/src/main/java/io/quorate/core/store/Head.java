@@ -1,6 +1,9 @@
 package io.quorate.core.store;
 
 import io.quorate.core.wire.MalformedException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /// The head row of a key: type, deadline, and the value of a string.
@@ -45,6 +48,8 @@ public final class Head {
     /// Stored instead of [#HASH] if fields expire.
     private static final int HASH_WITH_TIMES = 8;
 
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
     private final byte[] row;
     private final int rowLength;
     private final long deadlineMillis;
@@ -64,7 +69,7 @@ public final class Head {
     ///
     /// @param deadlineMillis milliseconds since 1970, or [#NO_DEADLINE]
     public static Head string(byte[] value, long deadlineMillis) {
-        return of(STRING, deadlineMillis, value, 0, value.length);
+        return of(STRING, deadlineMillis, 0, value);
     }
 
     /// Writes the bytes of a string into its head row, from index `at`.
@@ -87,10 +92,9 @@ public final class Head {
     /// @param generation the generation of its element rows, or [#NO_GENERATION]
     /// @param rest further properties of the collection, or its elements
     public static Head collection(int type, long deadlineMillis, long generation, byte[] rest) {
-        byte[] payload = new byte[Long.BYTES + rest.length];
-        putLong(payload, 0, generation);
-        System.arraycopy(rest, 0, payload, Long.BYTES, rest.length);
-        return of(type == STRING ? STRING_IN_ROWS : type, deadlineMillis, payload, 0, payload.length);
+        Head head = of(type == STRING ? STRING_IN_ROWS : type, deadlineMillis, Long.BYTES, rest);
+        putLong(head.row, head.valueOffset(), generation);
+        return head;
     }
 
     /// A hash whose fields may have deadlines.
@@ -99,16 +103,16 @@ public final class Head {
     /// @param fieldDeadlineMillis the first deadline of a field, or [#NO_DEADLINE]
     /// @param rest as of [#collection]
     public static Head hashWithTimes(long deadlineMillis, long generation, long fieldDeadlineMillis, byte[] rest) {
-        byte[] payload = new byte[2 * Long.BYTES + rest.length];
-        putLong(payload, 0, generation);
-        putLong(payload, Long.BYTES, fieldDeadlineMillis);
-        System.arraycopy(rest, 0, payload, 2 * Long.BYTES, rest.length);
-        return of(HASH_WITH_TIMES, deadlineMillis, payload, 0, payload.length);
+        Head head = of(HASH_WITH_TIMES, deadlineMillis, 2 * Long.BYTES, rest);
+        putLong(head.row, head.valueOffset(), generation);
+        putLong(head.row, head.valueOffset() + Long.BYTES, fieldDeadlineMillis);
+        return head;
     }
 
-    private static Head of(int form, long deadlineMillis, byte[] from, int offset, int length) {
-        Head head = withPrefix(form, deadlineMillis, NO_ARRIVAL, length);
-        System.arraycopy(from, offset, head.row, head.valueOffset(), length);
+    /// A head whose payload is some zeros and then `rest`.
+    private static Head of(int form, long deadlineMillis, int zeroCount, byte[] rest) {
+        Head head = withPrefix(form, deadlineMillis, NO_ARRIVAL, zeroCount + rest.length);
+        System.arraycopy(rest, 0, head.row, head.valueOffset() + zeroCount, rest.length);
         return head;
     }
 
@@ -141,9 +145,7 @@ public final class Head {
         if (row.length == 0) throw new MalformedException("an empty head row");
         if ((row[0] & DEADLINE_FLAG) == 0) return new Head(row, rowLength, NO_DEADLINE);
         if (row.length < prefix(true)) throw new MalformedException("a head row of " + row.length + " bytes");
-        long deadline = 0;
-        for (int i = 1; i < prefix(true); i++) deadline = deadline << 8 | row[i] & 0xff;
-        return new Head(row, rowLength, deadline);
+        return new Head(row, rowLength, (long) LONG.get(row, 1));
     }
 
     /// The bytes of the row, not to be changed.
@@ -214,9 +216,7 @@ public final class Head {
 
     private long number(int from) {
         if (row.length < from + Long.BYTES) throw new MalformedException("a head row is cut off");
-        long number = 0;
-        for (int i = from; i < from + Long.BYTES; i++) number = number << 8 | row[i] & 0xff;
-        return number;
+        return (long) LONG.get(row, from);
     }
 
     /// The part of a collection's head behind the generation, and behind the first deadline of a field.
@@ -267,7 +267,7 @@ public final class Head {
     }
 
     private static void putLong(byte[] bytes, int at, long value) {
-        for (int i = 0; i < Long.BYTES; i++) bytes[at + i] = (byte) (value >>> 56 - 8 * i);
+        LONG.set(bytes, at, value);
     }
 
     private static int prefix(boolean expires) {

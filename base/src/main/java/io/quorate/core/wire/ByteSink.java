@@ -13,6 +13,9 @@ public final class ByteSink {
     /// Most bytes that a sink can hold: the size limit of Java arrays.
     public static final int BYTES_MAX = Integer.MAX_VALUE - 8;
 
+    /// Most bytes of a varint, for which [#putVarint] needs room.
+    public static final int VARINT_BYTES_MAX = 10;
+
     /// Least spare room that a large array gets when it grows.
     static final int SLACK_BYTES = 1 << 20;
 
@@ -94,7 +97,7 @@ public final class ByteSink {
 
     /// Appends an unsigned number in one to ten bytes.
     public void putVarint(long value) {
-        ensure(10);
+        ensure(VARINT_BYTES_MAX);
         long rest = value;
         while ((rest & ~0x7fL) != 0) {
             array[size++] = (byte) (rest | 0x80);

@@ -39,4 +39,14 @@ public record Bound(byte[] order) {
         }
         return low;
     }
+
+    /// As above, for members in a head row.
+    int countBelow(InlineElements members) {
+        long score = Scored.number(order, 0);
+        for (int rank = 0; rank < members.count(); rank++) {
+            int sign = Long.compareUnsigned(Scored.orderOf(Double.longBitsToDouble(members.number(rank))), score);
+            if (sign > 0 || sign == 0 && members.compareName(rank, order, Scored.SCORE_BYTES) >= 0) return rank;
+        }
+        return members.count();
+    }
 }

@@ -22,7 +22,7 @@ final class CollectionHead {
     private static final int GATHERED_BYTES_MAX = COMPACT_BYTES_MAX / 2;
 
     /// Most bytes of the traits, the count and the bytes.
-    private static final int EXTENT_BYTES_MAX = 16;
+    private static final int EXTENT_BYTES_MAX = 1 + 2 * ByteSink.VARINT_BYTES_MAX;
 
     private final Transaction transaction;
     private final Key key;
@@ -57,6 +57,14 @@ final class CollectionHead {
         count = source.getVarint();
         bytes = source.getVarint();
         return source;
+    }
+
+    /// The elements in the head row; null if they lie in rows of their own.
+    ///
+    /// @param rest from [#read], and is moved behind the elements
+    @Nullable
+    InlineElements readElements(InlineElements.Form form, Head stored, ByteSource rest) {
+        return isCompact() ? new InlineElements(form, stored.row(), rest, (int) count, !stored.hasTimes()) : null;
     }
 
     /// Number of elements.

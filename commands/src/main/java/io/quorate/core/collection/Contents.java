@@ -64,8 +64,7 @@ public record Contents(List<byte[]> assigned, List<byte[]> removed, byte[] end) 
         ByteSource source = Members.inHead(head);
         long count = source.getVarint();
         long _ = source.getVarint();
-        List<Members.Member> fields = new ArrayList<>();
-        for (; count > 0; count--) fields.add(new Members.Member(source.getSized(), source.getSized()));
+        var fields = new InlineElements(InlineElements.Form.NAME_AND_VALUE, head.row(), source, (int) count, false);
         List<byte[]> parts = new ArrayList<>();
         FieldTimes.inHead(fields, head.fieldDeadlineMillis(), source).forEach((name, millis) -> {
             parts.add(name);

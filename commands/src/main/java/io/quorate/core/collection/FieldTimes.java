@@ -197,20 +197,20 @@ final class FieldTimes {
     /// Writes the part of the head row.
     ///
     /// @param fields those that lie in the head row; null if they lie in rows
-    void write(@Nullable List<Members.Member> fields, ByteSink sink) {
+    void write(@Nullable InlineElements fields, ByteSink sink) {
         long first = earliestMillis();
         if (fields == null) {
             sink.putSized(firstName);
             return;
         }
-        for (Members.Member field : fields) {
-            long millis = of(field.name());
+        for (int i = 0; i < fields.count(); i++) {
+            long millis = first == NEVER ? NEVER : of(fields.name(i));
             sink.putVarint(millis == NEVER ? 0 : millis - first + 1);
         }
     }
 
     /// Reads what [#write] wrote.
-    void read(@Nullable List<Members.Member> fields, ByteSource source) {
+    void read(@Nullable InlineElements fields, ByteSource source) {
         if (fields == null) {
             firstName = source.getSized();
             return;
@@ -219,11 +219,11 @@ final class FieldTimes {
     }
 
     /// Reads the deadlines of fields that lie in the head row, by name.
-    static SortedMap<byte[], Long> inHead(List<Members.Member> fields, long earliestMillis, ByteSource source) {
+    static SortedMap<byte[], Long> inHead(InlineElements fields, long earliestMillis, ByteSource source) {
         SortedMap<byte[], Long> all = new TreeMap<>(Arrays::compareUnsigned);
-        for (Members.Member field : fields) {
+        for (int i = 0; i < fields.count(); i++) {
             long behind = source.getVarint();
-            if (behind != 0) all.put(field.name(), earliestMillis + behind - 1);
+            if (behind != 0) all.put(fields.name(i), earliestMillis + behind - 1);
         }
         return all;
     }

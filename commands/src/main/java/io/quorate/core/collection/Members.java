@@ -1,5 +1,7 @@
 package io.quorate.core.collection;
 
+import static io.quorate.core.collection.InlineElements.Form.NAME_AND_VALUE;
+
 import io.quorate.core.rule.Rule;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
@@ -11,7 +13,6 @@ import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -62,7 +63,7 @@ public final class Members {
     private final CollectionHead head;
     private final boolean isSet;
     /// All members in the order of their arrival, if they lie in the head row; else null.
-    private @Nullable List<Member> few;
+    private @Nullable InlineElements few;
     /// Null if no field ever had a deadline.
     private @Nullable FieldTimes times;
     /// True if rows of fields past their deadlines are still there. No command adds others.
@@ -78,10 +79,12 @@ public final class Members {
         this.transaction = transaction;
         head = new CollectionHead(transaction, key, type, stored);
         isSet = type == Head.SET;
-        if (head.isCompact()) few = new ArrayList<>();
-        if (stored == null) return;
+        if (stored == null) {
+            few = new InlineElements(NAME_AND_VALUE);
+            return;
+        }
         ByteSource rest = head.read(stored);
-        if (few != null) for (long i = 0; i < count(); i++) few.add(new Member(rest.getSized(), rest.getSized()));
+        few = head.readElements(NAME_AND_VALUE, stored, rest);
         if (!stored.hasTimes()) return;
         times = new FieldTimes(rows(), few != null, stored.fieldDeadlineMillis());
         times.read(few, rest);
@@ -122,8 +125,8 @@ public final class Members {
 
     private byte @Nullable [] stored(byte[] name) {
         if (few == null) return rows().get(element(name));
-        int index = indexOf(few, name);
-        return index < 0 ? null : few.get(index).value();
+        int index = few.indexOf(name);
+        return index < 0 ? null : few.value(index);
     }
 
     /// True if a name exists.
@@ -168,17 +171,26 @@ public final class Members {
     private boolean putTimed(byte[] name, byte[] value) {
         byte[] former = stored(name);
         if (former != null && Arrays.equals(former, value) && isSet) return false;
-        countPut(name, former, value);
-        List<Member> all = few;
-        if (all == null) {
-            rows().put(element(name), value);
-            return former == null;
-        }
-        var member = new Member(name, value);
-        if (former == null) all.add(member);
-        else all.set(indexOf(all, name), member);
-        if (!head.isSmall()) spread(all);
+        write(name, former, value);
         return former == null;
+    }
+
+    /// @param former the name's value so far; null if the name is new
+    private void write(byte[] name, byte @Nullable [] former, byte[] value) {
+        countPut(name, former, value);
+        if (few == null) {
+            rows().put(element(name), value);
+            return;
+        }
+        int index = former == null ? few.count() : few.indexOf(name);
+        if (former != null) few.remove(index, index + 1);
+        if (head.isSmall()) {
+            few.insert(index, 0, name, value);
+            return;
+        }
+        List<Member> all = stored();
+        all.add(index, new Member(name, value));
+        spread(all);
     }
 
     /// Adds many names, or changes their values; for a name given twice the last value counts.
@@ -224,19 +236,12 @@ public final class Members {
 
     /// Adds a name that does not exist yet, without looking for it.
     public void add(byte[] name, byte[] value) {
-        countPut(name, null, value);
-        List<Member> all = few;
-        if (all == null) {
-            rows().put(element(name), value);
-            return;
-        }
-        all.add(new Member(name, value));
-        if (!head.isSmall()) spread(all);
+        write(name, null, value);
     }
 
     /// Sets a [Traits] bit that only the caller can determine.
     public void mark(int trait) {
-        if (trait == Traits.TEXT && few != null && isByValue()) few.sort(BY_VALUE); // the order so far stays
+        if (trait == Traits.TEXT && few != null && isByValue()) few = inline(all()); // the order so far stays
         head.mark(trait);
     }
 
@@ -262,8 +267,12 @@ public final class Members {
         byte[] value = stored(name);
         if (value == null) return false;
         head.change(-1, -(name.length + (long) value.length));
-        if (few == null) rows().remove(element(name));
-        else few.remove(indexOf(few, name));
+        if (few == null) {
+            rows().remove(element(name));
+        } else {
+            int index = few.indexOf(name);
+            few.remove(index, index + 1);
+        }
         if (times != null) times.set(name, FieldTimes.NEVER);
         return !wasHidden;
     }
@@ -294,15 +303,17 @@ public final class Members {
     /// @throws TooLargeException if they are more than a transaction may read
     public List<Member> all() {
         List<Member> all = stored();
-        if (isByValue()) return all.stream().sorted(BY_VALUE).toList();
+        if (isByValue()) all.sort(BY_VALUE);
         if (times == null || !hidesSome) return all;
         Set<byte[]> hidden = new TreeSet<>(Arrays::compareUnsigned);
         hidden.addAll(times.before(transaction.nowMillis(), all.size()));
         return all.stream().filter(member -> !hidden.contains(member.name())).toList();
     }
 
+    /// All members in the order in which they are stored, in a list that may be changed.
     private List<Member> stored() {
-        if (few != null) return Collections.unmodifiableList(few);
+        InlineElements all = few;
+        if (all != null) return all.list(0, all.count(), index -> member(all, index));
         transaction.requireReadable(head.bytes());
         return rows().range(NO_BYTES, end(), (int) Math.min(Integer.MAX_VALUE, count() + 1), Members::member);
     }
@@ -341,7 +352,7 @@ public final class Members {
     /// @throws IllegalStateException if there are no members
     public Member any(long random, long choice) {
         if (count() == 0) throw new IllegalStateException("no member to pick from");
-        if (few != null) return few.get((int) Long.remainderUnsigned(choice, few.size()));
+        if (few != null) return member(few, (int) Long.remainderUnsigned(choice, few.count()));
         Member cached = cachedAny(choice);
         if (cached != null) return cached;
         rows().fill(NO_BYTES, NO_BYTES, end(), head.extent());
@@ -483,17 +494,12 @@ public final class Members {
     /// The head of a key with these members.
     public Head head() {
         if (head.isWorthGathering()) {
-            few = new ArrayList<>(stored());
+            few = inline(stored());
             if (times != null) times.gather();
             head.gather();
         }
-        ByteSink rest = head.write(few == null ? 0 : (int) head.bytes() + 4 * few.size());
-        if (few != null) {
-            for (Member member : few) {
-                rest.putSized(member.name());
-                rest.putSized(member.value());
-            }
-        }
+        ByteSink rest = head.write(few == null ? 0 : few.bytes());
+        if (few != null) few.writeTo(rest);
         if (times == null) return head.with(rest);
         times.write(few, rest);
         return head.with(rest, times.earliestMillis());
@@ -511,10 +517,14 @@ public final class Members {
         return head.rows();
     }
 
-    private static int indexOf(List<Member> members, byte[] name) {
-        for (int i = 0; i < members.size(); i++)
-            if (Arrays.equals(members.get(i).name(), name)) return i;
-        return -1;
+    private static InlineElements inline(List<Member> members) {
+        var all = new InlineElements(NAME_AND_VALUE);
+        for (Member member : members) all.insert(all.count(), 0, member.name(), member.value());
+        return all;
+    }
+
+    private static Member member(InlineElements all, int index) {
+        return new Member(all.name(index), all.value(index));
     }
 
     private byte[] element(byte[] name) {

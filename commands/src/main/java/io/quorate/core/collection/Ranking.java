@@ -1,12 +1,13 @@
 package io.quorate.core.collection;
 
+import static io.quorate.core.collection.InlineElements.Form.NUMBER_AND_NAME;
+
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.RowReader;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.ByteSink;
-import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -43,7 +44,7 @@ public final class Ranking implements Ranked {
     private final int countedTogetherMax;
     private final CollectionHead head;
     /// All members in order, if they lie in the head row; else null.
-    private @Nullable List<Scored> few;
+    private @Nullable InlineElements few;
 
     /// Builds a sorted set: the ranks are counted when it has all its members.
     public static final Shape<Scored> SHAPE = new Shape<>() {
@@ -74,14 +75,9 @@ public final class Ranking implements Ranked {
         this.transaction = transaction;
         this.countedTogetherMax = countedTogetherMax;
         head = new CollectionHead(transaction, key, Head.SORTED_SET, stored);
-        if (head.isCompact()) few = new ArrayList<>();
-        if (stored == null) return;
-        ByteSource rest = head.read(stored);
-        if (few == null) return;
-        for (long i = 0; i < count(); i++) {
-            double score = Double.longBitsToDouble(rest.getLong());
-            few.add(new Scored(rest.getSized(), score));
-        }
+        few = stored == null
+                ? new InlineElements(NUMBER_AND_NAME)
+                : head.readElements(NUMBER_AND_NAME, stored, head.read(stored));
     }
 
     /// Number of members.
@@ -101,7 +97,7 @@ public final class Ranking implements Ranked {
     /// @param place 0 at the beginning, or [Portion#next] of the portion before
     /// @param countMax number wanted, at least 1
     public Portion from(long place, int countMax) {
-        if (few != null) return new Portion(List.copyOf(few), 0);
+        if (few != null) return new Portion(range(0, count()), 0);
         List<Scored> found = new ArrayList<>();
         Places.Portion portion = Places.from(rows(), MEMBERS, place, head.portion(countMax));
         for (Element element : portion.elements()) {
@@ -119,8 +115,8 @@ public final class Ranking implements Ranked {
             byte[] score = rows().get(Places.element(MEMBERS, member));
             return score == null ? null : Double.longBitsToDouble(Scored.number(score, 0));
         }
-        for (Scored each : few) if (Arrays.equals(each.member(), member)) return each.score();
-        return null;
+        int index = few.indexOf(member);
+        return index < 0 ? null : Double.longBitsToDouble(few.number(index));
     }
 
     /// Makes sure that several members are in memory; missing rows are fetched together.
@@ -283,14 +279,20 @@ public final class Ranking implements Ranked {
     }
 
     private void add(Scored scored) {
-        List<Scored> all = few;
-        if (all != null) {
-            all.add(-1 - Collections.binarySearch(all, scored), scored);
-            if (!head.isSmall()) spread(all);
+        if (few == null) {
+            write(scored);
+            index().added(scored.order());
             return;
         }
-        write(scored);
-        index().added(scored.order());
+        int rank = Bound.before(scored).countBelow(few);
+        if (head.isSmall()) {
+            insert(few, rank, scored);
+            return;
+        }
+        List<Scored> all = list(few, 0, few.count());
+        all.add(rank, scored);
+        spread(all);
+        index().count(all.stream().map(Scored::order).toList());
     }
 
     private void write(Scored scored) {
@@ -304,26 +306,37 @@ public final class Ranking implements Ranked {
     ///
     /// @param more members with scores other than NaN
     void addUncounted(List<Scored> more) {
+        List<Scored> all = few == null ? null : list(few, 0, few.count());
         for (Scored each : more) {
             var scored = new Scored(each.member(), each.score() + 0.0);
             countAdded(scored);
-            if (few == null) write(scored);
-            else few.add(scored);
+            if (all == null) write(scored);
+            else all.add(scored);
         }
-        List<Scored> all = few;
         if (all == null) return;
         Collections.sort(all);
-        if (head.isSmall()) return;
-        head.spread();
-        few = null;
-        all.forEach(this::write);
+        if (head.isSmall()) few = inline(all);
+        else spread(all);
     }
 
     private void spread(List<Scored> all) {
         head.spread();
         few = null;
         all.forEach(this::write);
-        index().count(all.stream().map(Scored::order).toList());
+    }
+
+    private static InlineElements inline(List<Scored> members) {
+        var all = new InlineElements(NUMBER_AND_NAME);
+        for (Scored scored : members) insert(all, all.count(), scored);
+        return all;
+    }
+
+    private static void insert(InlineElements all, int rank, Scored scored) {
+        all.insert(rank, Double.doubleToLongBits(scored.score()), scored.member(), NO_BYTES);
+    }
+
+    private static List<Scored> list(InlineElements all, int from, int to) {
+        return all.list(from, to, rank -> new Scored(all.name(rank), Double.longBitsToDouble(all.number(rank))));
     }
 
     /// Removes a member.
@@ -339,7 +352,8 @@ public final class Ranking implements Ranked {
     private void drop(Scored scored) {
         countRemoved(scored);
         if (few != null) {
-            few.remove(scored);
+            int rank = few.indexOf(scored.member());
+            few.remove(rank, rank + 1);
             return;
         }
         byte[] order = scored.order();
@@ -374,7 +388,7 @@ public final class Ranking implements Ranked {
     @Override
     public List<Scored> range(long from, long to) {
         if (from >= to) return List.of();
-        if (few != null) return List.copyOf(few.subList((int) from, (int) to));
+        if (few != null) return list(few, (int) from, (int) to);
         if (to - from == count()) transaction.requireReadable(head.bytes());
         int wanted = (int) Math.min(Integer.MAX_VALUE, to - from);
         List<Scored> cached = rows().cached(RankIndex.ELEMENTS, RankIndex.BUCKETS, from, wanted, Ranking::scored);
@@ -412,16 +426,11 @@ public final class Ranking implements Ranked {
     /// The head of a key with these members.
     Head head() {
         if (head.isWorthGathering()) {
-            few = new ArrayList<>(range(0, count()));
+            few = inline(range(0, count()));
             head.gather();
         }
-        ByteSink rest = head.write(few == null ? 0 : (int) head.bytes() + 2 * few.size());
-        if (few != null) {
-            for (Scored scored : few) {
-                rest.putLong(Double.doubleToLongBits(scored.score()));
-                rest.putSized(scored.member());
-            }
-        }
+        ByteSink rest = head.write(few == null ? 0 : few.bytes());
+        if (few != null) few.writeTo(rest);
         return head.with(rest);
     }
 

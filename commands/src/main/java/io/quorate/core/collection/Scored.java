@@ -35,14 +35,18 @@ public record Scored(byte[] member, double score) implements Comparable<Scored> 
 
     /// Eight bytes that compare, unsigned, as scores do.
     static byte[] scoreOrder(double score) {
+        return bytes(orderOf(score));
+    }
+
+    /// A number that compares, unsigned, as scores do.
+    static long orderOf(double score) {
         long bits = Double.doubleToLongBits(score + 0.0); // a bound may be -0
-        return bytes(bits < 0 ? ~bits : bits ^ Long.MIN_VALUE);
+        return bits < 0 ? ~bits : bits ^ Long.MIN_VALUE;
     }
 
     /// The bytes right behind all members of a score.
     static byte[] behindScore(double score) {
-        long bits = Double.doubleToLongBits(score + 0.0);
-        return bytes((bits < 0 ? ~bits : bits ^ Long.MIN_VALUE) + 1);
+        return bytes(orderOf(score) + 1);
     }
 
     /// The score in the first eight bytes of an [#order()].

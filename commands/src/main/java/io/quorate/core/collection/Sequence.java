@@ -1,5 +1,7 @@
 package io.quorate.core.collection;
 
+import static io.quorate.core.collection.InlineElements.Form.NAME;
+
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.NotResidentException;
@@ -34,6 +36,8 @@ public final class Sequence {
 
     private static final long NEIGHBOUR_BYTES = 8 << 10;
 
+    private static final byte[] NO_BYTES = new byte[0];
+
     /// Builds a list.
     public static final Shape<byte[]> SHAPE = (transaction, key, made, more) -> {
         var sequence = new Sequence(transaction, key, made);
@@ -44,7 +48,7 @@ public final class Sequence {
     private final Transaction transaction;
     private final CollectionHead head;
     /// All elements if they lie in the head row; else null.
-    private @Nullable List<byte[]> few;
+    private @Nullable InlineElements few;
 
     /// Position of the first element, if the elements lie in rows.
     private long first;
@@ -55,14 +59,13 @@ public final class Sequence {
     public Sequence(Transaction transaction, Key key, @Nullable Head stored) {
         this.transaction = transaction;
         head = new CollectionHead(transaction, key, Head.LIST, stored);
-        if (head.isCompact()) few = new ArrayList<>();
-        if (stored == null) return;
-        ByteSource rest = head.read(stored);
-        if (few == null) {
-            first = rest.getSignedVarint();
+        if (stored == null) {
+            few = new InlineElements(NAME);
             return;
         }
-        for (long i = 0; i < count(); i++) few.add(rest.getSized());
+        ByteSource rest = head.read(stored);
+        few = head.readElements(NAME, stored, rest);
+        if (few == null) first = rest.getSignedVarint();
     }
 
     /// Number of elements.
@@ -79,7 +82,7 @@ public final class Sequence {
     ///
     /// @param index 0 to [#count()] - 1
     public byte[] get(long index) {
-        if (few != null) return few.get((int) index);
+        if (few != null) return few.name((int) index);
         byte[] value = transaction.spansPartitions() ? withNeighbours(index) : rows().get(element(index));
         if (value == null) throw new IllegalStateException("element " + index + " of " + count() + " is not there");
         return value;
@@ -104,7 +107,7 @@ public final class Sequence {
     /// @throws TooLargeException if they are more than a transaction may read
     public List<byte[]> range(long from, long to) {
         if (from >= to) return List.of();
-        if (few != null) return List.copyOf(few.subList((int) from, (int) to));
+        if (few != null) return few.list((int) from, (int) to, few::name);
         if (to - from == 1) return List.of(get(from));
         if (to - from == count()) transaction.requireReadable(bytes());
         int wanted = (int) Math.min(Integer.MAX_VALUE, to - from);
@@ -126,12 +129,8 @@ public final class Sequence {
     public void set(long index, byte[] value) {
         head.change(0, value.length - (long) get(index).length);
         head.mark(Traits.ofLength(value.length));
-        if (few == null) {
-            rows().put(element(index), value);
-            return;
-        }
-        few.set((int) index, value);
-        spreadIfLarge();
+        if (few != null) few.remove((int) index, (int) index + 1);
+        write(index, value);
     }
 
     /// Adds an element at the front.
@@ -151,9 +150,23 @@ public final class Sequence {
         if (few == null) makeRoom(index);
         head.change(1, value.length);
         head.mark(Traits.ofLength(value.length));
-        if (few == null) rows().put(element(index), value);
-        else few.add((int) index, value);
-        spreadIfLarge();
+        write(index, value);
+    }
+
+    /// Writes an element that is counted already into a gap. If the head row has no room, each element gets a row.
+    private void write(long index, byte[] value) {
+        if (few == null) {
+            rows().put(element(index), value);
+        } else if (head.isSmall()) {
+            few.insert((int) index, 0, value, NO_BYTES);
+        } else {
+            List<byte[]> all = few.list(0, few.count(), few::name);
+            all.add((int) index, value);
+            head.spread();
+            first = 0;
+            few = null;
+            for (int i = 0; i < all.size(); i++) rows().put(element(i), all.get(i));
+        }
     }
 
     private void makeRoom(long index) {
@@ -172,7 +185,7 @@ public final class Sequence {
         long lowest = indices.getFirst();
         long highest = indices.getLast();
         if (few != null) {
-            for (long index : indices.reversed()) head.change(-1, -few.remove((int) index).length);
+            for (int i = 0; i < indices.size(); i++) drop(indices.get(i) - i, indices.get(i) - i + 1);
             return;
         }
         if (highest + 1 < count() - lowest) removeFromFront(indices, highest);
@@ -230,13 +243,12 @@ public final class Sequence {
         drop(0, from);
     }
 
-    /// Removes elements at one of the two ends.
+    /// Removes a range of elements. If they lie in rows, it must be at one of the two ends.
     private void drop(long from, long to) {
         if (from >= to) return;
         if (few != null) {
-            List<byte[]> dropped = few.subList((int) from, (int) to);
-            for (byte[] value : dropped) head.change(-1, -value.length);
-            dropped.clear();
+            for (byte[] value : range(from, to)) head.change(-1, -value.length);
+            few.remove((int) from, (int) to);
             return;
         }
         if (to - from == count()) {
@@ -250,15 +262,6 @@ public final class Sequence {
         if (from == 0) first += to;
     }
 
-    private void spreadIfLarge() {
-        List<byte[]> all = few;
-        if (all == null || head.isSmall()) return;
-        head.spread();
-        first = 0;
-        few = null;
-        for (int i = 0; i < all.size(); i++) rows().put(element(i), all.get(i));
-    }
-
     /// Writes the head if anything has changed; deletes the key if no elements are left.
     public void save() {
         head.save(this::head);
@@ -266,9 +269,9 @@ public final class Sequence {
 
     /// The head of a key with these elements.
     Head head() {
-        ByteSink rest = head.write(few == null ? Long.BYTES : (int) bytes() + 2 * few.size());
+        ByteSink rest = head.write(few == null ? Long.BYTES : few.bytes());
         if (few == null) rest.putSignedVarint(first);
-        else for (byte[] value : few) rest.putSized(value);
+        else few.writeTo(rest);
         return head.with(rest);
     }
 
@@ -277,9 +280,6 @@ public final class Sequence {
     }
 
     private byte[] element(long index) {
-        long position = first + index ^ Long.MIN_VALUE; // in unsigned order
-        byte[] element = new byte[Long.BYTES];
-        for (int i = 0; i < Long.BYTES; i++) element[i] = (byte) (position >>> 56 - 8 * i);
-        return element;
+        return Scored.bytes(first + index ^ Long.MIN_VALUE); // in unsigned order
     }
 }
