@@ -136,6 +136,11 @@ public interface OrderedStore {
         return null;
     }
 
+    /// All rows of a partition, against which answers from caches are checked; null unless they are at hand.
+    default @Nullable SortedMap<RowKey, byte[]> shown(int partition) {
+        return null;
+    }
+
     /// Learns that [#get] will soon be called for a row. The store may read it into its memory meanwhile.
     default void expect(int partition, RowKey key) {}
 

@@ -75,6 +75,11 @@ public interface RowReader<T> {
             return valueTo - valueFrom;
         }
 
+        /// The row as one that may be kept.
+        Page.Row copy() {
+            return new Page.Row(new RowKey(key(0)), value(), valueLength());
+        }
+
         /// Bytes of the key and the value.
         int bytes() {
             return keyTo - keyFrom + valueLength();

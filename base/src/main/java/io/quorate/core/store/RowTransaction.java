@@ -369,14 +369,14 @@ abstract sealed class RowTransaction permits Transaction {
 
     /// Number of rows with `from <= key < to`, in logarithmic time; -1 unless the range is cached.
     public final long countCached(RowKey from, RowKey to) {
-        long count = seesNewest() && !hasFlushed(from) ? rows.ranges().count(from, to) : -1;
+        long count = seesNewest() && !hasFlushed(from) ? rows.countCached(from, to) : -1;
         if (count < 0) return count;
         if (writes != null) {
             int ownCount = 0;
             for (Iterator<Version> own = writes.range(from, to); own.hasNext(); ) {
                 if (++ownCount > COUNTED_WRITES_MAX) return -1;
                 Version version = own.next();
-                count += (version.isAbsent() ? 0 : 1) - rows.ranges().count(version.key, Scan.behind(version.key));
+                count += (version.isAbsent() ? 0 : 1) - rows.countCached(version.key, Scan.behind(version.key));
             }
         }
         seeAll();
@@ -390,7 +390,7 @@ abstract sealed class RowTransaction permits Transaction {
             RowKey from, RowKey to, long skipped, int countMax, RowReader<T> reader) {
         if (!seesNewest() || !rows.ranges().has(from) || hasChanged(from, to)) return null;
         long before = readBytes;
-        List<T> found = rows.ranges().read(from, to, skipped, countMax, row -> {
+        List<T> found = rows.readCached(from, to, skipped, countMax, row -> {
             countRead(row.bytes());
             return reader.read(row);
         });
@@ -409,13 +409,8 @@ abstract sealed class RowTransaction permits Transaction {
     /// @param head the row of a head that the transaction has just read
     /// @param derivation returns at least 0
     public final long derived(RowKey head, LongSupplier derivation) {
-        if (!seesNewest() || span != null || written(head) != null) return derivation.getAsLong();
-        HotRows hot = rows.memory().hot();
-        long number = hot.derived(partition(), head);
-        if (number != HotRows.UNKNOWN) return number;
-        number = derivation.getAsLong();
-        hot.derive(partition(), head, number);
-        return number;
+        boolean isStored = seesNewest() && span == null && written(head) == null;
+        return isStored ? rows.derived(head, derivation) : derivation.getAsLong();
     }
 
     /// True if no record is newer than the state that the transaction sees.

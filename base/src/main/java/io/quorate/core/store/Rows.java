@@ -5,7 +5,10 @@ import io.quorate.core.rule.Rules;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The newest state of a partition's rows: the store, an [Overlay] with the records that the store does not
@@ -110,10 +113,32 @@ public final class Rows {
     @Nullable
     Version find(RowKey key) {
         Version version = hot.version(partition, key);
-        if (version != null) return version;
+        if (version != null) {
+            CacheAudit audit = audit();
+            if (audit != null) audit.checkVersion(version);
+            return version;
+        }
         version = copyOf(key);
         if (version != null) hot.copied(partition, version);
         return version;
+    }
+
+    /// See [Transaction#derived].
+    long derived(RowKey head, LongSupplier derivation) {
+        long number = hot.derived(partition, head);
+        if (number == HotRows.UNKNOWN) {
+            number = derivation.getAsLong();
+            hot.derive(partition, head, number);
+        } else if (audit() != null) {
+            CacheAudit.checkDerived(head, number, derivation.getAsLong());
+        }
+        return number;
+    }
+
+    /// Null unless the store has all its rows at hand.
+    private @Nullable CacheAudit audit() {
+        SortedMap<RowKey, byte[]> applied = store.shown(partition);
+        return applied == null ? null : new CacheAudit(applied, overlay);
     }
 
     private @Nullable Version copyOf(RowKey key) {
@@ -169,11 +194,37 @@ public final class Rows {
         return ranges;
     }
 
+    /// See [CachedRanges#count].
+    int countCached(RowKey from, RowKey to) {
+        int count = ranges.count(from, to);
+        CacheAudit audit = count < 0 ? null : audit();
+        if (audit != null) audit.checkCount(from, to, count);
+        return count;
+    }
+
+    /// See [CachedRanges#read].
+    <T> @Nullable List<T> readCached(RowKey from, RowKey to, long skipped, int countMax, RowReader<T> reader) {
+        List<T> found = ranges.read(from, to, skipped, countMax, reader);
+        CacheAudit audit = found == null ? null : audit();
+        if (audit == null) return found;
+        List<Page.Row> whole = ranges.read(from, to, skipped, countMax, RowReader.Row::copy);
+        audit.checkRows(from, to, skipped, countMax, Objects.requireNonNull(whole));
+        return found;
+    }
+
+    private @Nullable Page cachedPage(Scan scan, int rowCountMax) {
+        Page page = ranges.page(scan.from(), scan.to(), rowCountMax);
+        if (page == null) return null;
+        CacheAudit audit = audit();
+        if (audit != null) audit.checkRows(scan.from(), page.next().orElse(scan.to()), 0, Scan.UNBOUNDED, page.rows());
+        return page;
+    }
+
     /// The first rows of a scan of whole rows, as far as a cached range has them; null if none has the scan's start,
     /// or if a long value is not in memory.
     @Nullable
     Page cachedRows(Scan scan) {
-        Page page = ranges.page(scan.from(), scan.to(), scan.rowCountMax());
+        Page page = cachedPage(scan, scan.rowCountMax());
         if (page == null) return null;
         List<Page.Row> whole = new ArrayList<>(page.rows().size());
         long bytes = 0;
@@ -195,7 +246,7 @@ public final class Rows {
     /// range has all of it, and the row behind it.
     @Nullable
     Page cachedPrefixes(Scan scan) {
-        Page page = ranges.page(scan.from(), scan.to(), scan.rowCountMax() + 1);
+        Page page = cachedPage(scan, scan.rowCountMax() + 1);
         if (page == null) return null;
         boolean hasMore = page.rows().size() > scan.rowCountMax();
         if (!hasMore && page.next().isPresent()) return null;

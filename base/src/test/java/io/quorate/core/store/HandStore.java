@@ -28,6 +28,9 @@ public final class HandStore implements OrderedStore {
     /// True if all rows are in memory and can be read at once.
     public boolean isWarm = true;
 
+    /// True if answers from caches are checked against the rows.
+    public boolean showsRows;
+
     /// The rows that were expected, in order.
     public final List<RowKey> expected = new ArrayList<>();
 
@@ -123,6 +126,11 @@ public final class HandStore implements OrderedStore {
     @Override
     public byte[] get(int partition, RowKey key) {
         return isWarm ? rows(partition).getOrDefault(key, ABSENT) : NOT_RESIDENT;
+    }
+
+    @Override
+    public @Nullable SortedMap<RowKey, byte[]> shown(int partition) {
+        return showsRows ? rows(partition) : null;
     }
 
     @Override

@@ -223,6 +223,12 @@ public final class SimStore implements OrderedStore {
     }
 
     @Override
+    public SortedMap<RowKey, byte[]> shown(int partition) {
+        trace.count("an answer from a cache is checked against the rows");
+        return rows(partition);
+    }
+
+    @Override
     public @Nullable Page look(int partition, Scan scan) {
         return chance.happens(coldness) ? null : page(partition, scan);
     }

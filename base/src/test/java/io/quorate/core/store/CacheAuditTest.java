@@ -1,0 +1,74 @@
+package io.quorate.core.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import io.quorate.core.rule.Rules;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Each kind of answer from a cache is refused once the rows have changed without the cache's knowledge.
+class CacheAuditTest {
+    private static final Scan ALL = new Scan(key(0), key(10), 100, Scan.ALL);
+
+    private final HandStore store = new HandStore();
+    private final Rows rows = new Rows(store, 0, new RowMemory(1 << 20), Rules.ALL);
+
+    private static RowKey key(int number) {
+        return new RowKey(new byte[] {RowKey.ELEMENT_SPACE, (byte) number});
+    }
+
+    @BeforeEach
+    void cacheThreeRowsOfWhichOneIsInTheOverlay() {
+        store.showsRows = true;
+        for (int i = 1; i <= 3; i++) store.rows(0).put(key(i), new byte[] {1});
+        rows.cacheRange(ALL, Objects.requireNonNull(rows.look(ALL)));
+        var put = new WriteSet.Change.Put(key(4), new byte[] {1});
+        rows.write(1, new WriteSet(1, 0, 0, List.of(new WriteSet.Change.Delete(key(2)), put)));
+    }
+
+    @Test
+    void aCount() {
+        assertThat(rows.countCached(ALL.from(), ALL.to())).isEqualTo(3);
+        store.rows(0).remove(key(1));
+        assertThatIllegalStateException()
+                .isThrownBy(() -> rows.countCached(ALL.from(), ALL.to()))
+                .withMessageContaining("3 rows instead of 2");
+    }
+
+    @Test
+    void rowsByRank() {
+        assertThat(rows.readCached(ALL.from(), ALL.to(), 1, 1, row -> row.key(1)[0]))
+                .containsExactly((byte) 3);
+        store.rows(0).remove(key(1));
+        assertThatIllegalStateException()
+                .isThrownBy(() -> rows.readCached(ALL.from(), ALL.to(), 1, 1, RowReader.Row::value))
+                .withMessageContaining("outdated row");
+    }
+
+    @Test
+    void aPage() {
+        assertThat(Objects.requireNonNull(rows.cachedRows(ALL)).rows()).hasSize(3);
+        store.rows(0).put(key(3), new byte[] {2});
+        assertThatIllegalStateException().isThrownBy(() -> rows.cachedRows(ALL)).withMessageContaining("outdated row");
+    }
+
+    @Test
+    void aLongValue() {
+        store.rows(0).put(key(20), new byte[HotRows.VALUE_BYTES_MIN]);
+        for (int i = 0; i <= HotRows.READS_MIN; i++)
+            assertThat(rows.find(key(20))).isNotNull();
+        store.rows(0).put(key(20), new byte[] {2});
+        assertThatIllegalStateException().isThrownBy(() -> rows.find(key(20))).withMessageContaining("outdated row");
+    }
+
+    @Test
+    void aDerivedNumber() {
+        for (int i = 0; i < 2; i++) assertThat(rows.derived(key(1), () -> 7)).isEqualTo(7);
+        assertThatIllegalStateException()
+                .isThrownBy(() -> rows.derived(key(1), () -> 8))
+                .withMessageContaining("7 instead of 8");
+    }
+}
