@@ -19,7 +19,6 @@ import io.quorate.bench.load.LoadGenerator;
 import io.quorate.bench.load.LoadPlan;
 import io.quorate.bench.load.LoadResult;
 import io.quorate.bench.load.Request;
-import io.quorate.bench.load.Workload;
 import io.quorate.bench.peer.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
@@ -35,7 +34,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Measures range tables and the remedies for skew, and what clients notice of splits, merges, `TABLE ALTER` and nodes
 /// that come and go.
@@ -106,10 +104,10 @@ public final class ElasticBenchmark implements Benchmark {
         }
     }
 
-    private LoadResult measure(LocalCluster cluster, KeySpace keys, Workload workload, int connections, Duration length)
+    private LoadResult measure(LocalCluster cluster, KeySpace keys, List<Request> requests, int connections, Duration length)
             throws IOException {
-        var load = new LoadPlan(cluster.shares(keys), keys, workload, connections, 1, Duration.ZERO, length, ++seed);
-        return LoadGenerator.run(load, LoadGenerator.WindowListener.NONE);
+        var load = new LoadPlan(cluster.shares(keys), keys, requests, connections, 1, ++seed);
+        return LoadGenerator.run(load, Duration.ZERO, length,  LoadGenerator.WindowListener.NONE);
     }
 
     private LoadResult clean(LoadResult result) {
@@ -128,20 +126,9 @@ public final class ElasticBenchmark implements Benchmark {
 
     private void skew(LocalCluster cluster) throws IOException {
         cluster.call("TABLE CREATE salted salt=8");
-        var add = new Request(
-                "COUNTER ADD",
-                List.of(
-                        new Argument.Literal("COUNTER"),
-                        new Argument.Literal("ADD"),
-                        new Argument.Key(),
-                        new Argument.Literal("1")),
-                ExpectedReply.SIMPLE_STRING);
-        clean(measure(
-                cluster,
-                new KeySpace("salted:", 1),
-                Workload.only(add),
-                CONNECTIONS,
-                plan.warmUp().plus(plan.window())));
+        Request add = Request.of(ExpectedReply.SIMPLE_STRING, "COUNTER", "ADD", new Argument.Key(), 1);
+        Duration length = plan.warmUp().plus(plan.window());
+        clean(measure(cluster, new KeySpace("salted:", 1), List.of(add), CONNECTIONS, length));
         busiest("one hot counter, salt=8", cluster.parts("salted"), LocalCluster.Part::rate);
         cluster.call("TABLE CREATE timed partition=range buckets=8");
         fill(cluster, new KeySpace("timed:", Math.min(TIMED_KEYS, plan.keys())));
@@ -166,11 +153,8 @@ public final class ElasticBenchmark implements Benchmark {
         var keys = new KeySpace("few:", Math.min(RANGE_KEYS_MAX, plan.keys()));
         cluster.call("TABLE CREATE few partition=range");
         fill(cluster, keys);
-        List<Argument> words = new ArrayList<>(Stream.of("RANGE", "few", "+", "LIMIT", "100", "WITHVALUES")
-                .map(Argument.Literal::new)
-                .toList());
-        words.add(2, new Argument.Member("[few:", keys.count()));
-        Workload range = Workload.only(new Request("RANGE", words, ExpectedReply.AGGREGATE));
+        var from = new Argument.Member("[few:", keys.count());
+        Request range = Request.of(ExpectedReply.AGGREGATE, "RANGE", "few", from, "+", "LIMIT", 100, "WITHVALUES");
         var its = new Settings(
                 runner.launcher(),
                 3,
@@ -201,12 +185,11 @@ public final class ElasticBenchmark implements Benchmark {
     }
 
     private void compare(LocalCluster cluster, Request request) throws IOException, InterruptedException {
-        Workload workload = Workload.only(request);
         compare(
                 request.name() + " by range",
-                side(cluster, ranged, workload, CONNECTIONS),
+                side(cluster, ranged, request, CONNECTIONS),
                 "quorate, by hash",
-                side(cluster, hashed, workload, CONNECTIONS),
+                side(cluster, hashed, request, CONNECTIONS),
                 plan.warmUp().plus(plan.window()).dividedBy(2),
                 0.8);
     }
@@ -216,9 +199,9 @@ public final class ElasticBenchmark implements Benchmark {
         Sample measure(Duration length) throws IOException;
     }
 
-    private Side side(LocalCluster cluster, KeySpace keys, Workload workload, int connections) {
+    private Side side(LocalCluster cluster, KeySpace keys, Request request, int connections) {
         return length -> Sample.of(
-                clean(measure(cluster, keys, workload, connections, length)).operationsPerSecond());
+                clean(measure(cluster, keys, List.of(request), connections, length)).operationsPerSecond());
     }
 
     private void compare(String row, Side own, String otherName, Side other, Duration warmUpOfEach, double least)
@@ -262,7 +245,7 @@ public final class ElasticBenchmark implements Benchmark {
     /// Reads and writes in equal parts, before a change and until it is over. Only the windows with a move count.
     private void during(LocalCluster cluster, String name, KeySpace keys, Duration quiet, List<String> requests)
             throws IOException {
-        Workload mixed = Workload.mixed(Request.get(), Request.set(plan.valueBytes()), 0.5);
+        List<Request> mixed = List.of(Request.get(), Request.set(plan.valueBytes()));
         awaitIdle(cluster);
         clean(measure(cluster, keys, mixed, CONNECTIONS, plan.warmUp()));
         List<Double> before = new ArrayList<>();

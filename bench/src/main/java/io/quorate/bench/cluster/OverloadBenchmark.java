@@ -14,7 +14,6 @@ import io.quorate.bench.load.LoadPlan;
 import io.quorate.bench.load.LoadResult;
 import io.quorate.bench.load.Request;
 import io.quorate.bench.load.Share;
-import io.quorate.bench.load.Workload;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +29,7 @@ import java.util.concurrent.FutureTask;
 /// requests in flight that the nodes are asked five times as often as at their peak.
 public final class OverloadBenchmark implements Benchmark {
     private static final KeySpace KEYS = KeySpace.of(100_000);
-    private static final Workload MIXED = Workload.mixed(Request.get(), Request.set(100), 0.5);
+    private static final List<Request> MIXED = List.of(Request.get(), Request.set(100));
     private static final int PEAK_CONNECTIONS = 48;
     private static final int PEAK_PIPELINE = 32;
     private static final int PEAK_WINDOWS = 3;
@@ -68,9 +67,8 @@ public final class OverloadBenchmark implements Benchmark {
 
     private LoadResult load(List<Share> shares, int connections, int pipeline, Duration length, long itsSeed)
             throws IOException {
-        return LoadGenerator.run(
-                new LoadPlan(shares, KEYS, MIXED, connections, pipeline, Duration.ZERO, length, itsSeed),
-                LoadGenerator.WindowListener.NONE);
+        var plan = new LoadPlan(shares, KEYS, MIXED, connections, pipeline, itsSeed);
+        return LoadGenerator.run(plan, Duration.ZERO, length, LoadGenerator.WindowListener.NONE);
     }
 
     private LoadResult usual(List<Share> shares, Duration length) throws IOException {

@@ -8,7 +8,6 @@ import io.quorate.bench.load.LoadGenerator;
 import io.quorate.bench.load.LoadPlan;
 import io.quorate.bench.load.Request;
 import io.quorate.bench.load.Share;
-import io.quorate.bench.load.Workload;
 import io.quorate.bench.peer.ServerProcess;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
@@ -81,14 +80,12 @@ record RespStore(List<ServerProcess> servers, Routes routes, int valueBytes, boo
         var plan = new LoadPlan(
                 routes.shares(load.operation()),
                 routes.keys(load.operation()),
-                Workload.only(request(load.operation())),
+                List.of(request(load.operation())),
                 load.connections(),
                 load.pipeline(),
-                warmUp,
-                window,
                 seed);
         var gauge = new Gauge(servers);
-        return gauge.sample(LoadGenerator.run(plan, gauge));
+        return gauge.sample(LoadGenerator.run(plan, warmUp, window, gauge));
     }
 
     private Request request(Load.Operation operation) {

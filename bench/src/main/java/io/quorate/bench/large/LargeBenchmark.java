@@ -14,7 +14,6 @@ import io.quorate.bench.load.LoadPlan;
 import io.quorate.bench.load.LoadResult;
 import io.quorate.bench.load.Request;
 import io.quorate.bench.load.Share;
-import io.quorate.bench.load.Workload;
 import io.quorate.bench.peer.Durability;
 import io.quorate.bench.peer.ServerCommand;
 import io.quorate.bench.peer.ServerProcess;
@@ -117,19 +116,11 @@ public final class LargeBenchmark implements Benchmark {
         }
 
         Sample takeTurn(int round) throws IOException {
-            Workload mixed = Workload.mixed(Request.get(), Request.set(VALUE_BYTES), 0.5);
-            var plan = new LoadPlan(
-                    List.of(Share.all(server.address(), keys)),
-                    keys,
-                    mixed,
-                    CONNECTIONS,
-                    PIPELINE,
-                    Duration.ZERO,
-                    window,
-                    round + 1);
+            List<Request> mixed = List.of(Request.get(), Request.set(VALUE_BYTES));
+            var plan = new LoadPlan(List.of(Share.all(server.address(), keys)), keys, mixed, CONNECTIONS, PIPELINE, round + 1);
             var gauge = new Gauge(List.of(server));
             server.thaw();
-            LoadResult result = LoadGenerator.run(plan, gauge);
+            LoadResult result = LoadGenerator.run(plan, Duration.ZERO, window, gauge);
             server.freeze();
             requestCount += result.operations();
             residentBytes = Math.max(residentBytes, server.residentBytes());

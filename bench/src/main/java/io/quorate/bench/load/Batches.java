@@ -5,52 +5,20 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.SplittableRandom;
 
 /// Sends given numbers of requests on connections that stay open, and times them until the last reply. Unlike a window
 /// of fixed length, a batch can be so small that a slow command leaves no backlog, or that its data do not run out.
 public final class Batches implements AutoCloseable {
-    private final Cycle cycle;
     private final ClosedLoop loop;
-
-    /// The requests in turn, with keys that count up.
-    private static final class Cycle implements Workload {
-        private final List<Request> requests;
-        private long sent;
-        private long key;
-
-        Cycle(List<Request> requests) {
-            this.requests = List.copyOf(requests);
-        }
-
-        @Override
-        public String name() {
-            return requests.getFirst().name();
-        }
-
-        @Override
-        public List<Request> requests() {
-            return requests;
-        }
-
-        @Override
-        public int next(SplittableRandom random) {
-            return (int) (sent++ % requests.size());
-        }
-    }
 
     /// @param servers the connections are assigned to them in turn
     /// @param requests 1 to 256; each batch begins with the first one, and takes them in turn
     public Batches(List<InetSocketAddress> servers, List<Request> requests, int connections, int pipeline)
             throws IOException {
-        var turns = new Cycle(requests);
         KeySpace keys = KeySpace.of(KeySpace.COUNT_MAX);
         List<Share> shares =
                 servers.stream().map(server -> Share.all(server, keys)).toList();
-        // The window is not used here; the plan checks the other arguments.
-        var plan = new LoadPlan(shares, keys, turns, connections, pipeline, Duration.ZERO, Duration.ofNanos(1), 1);
-        cycle = turns;
-        loop = new ClosedLoop(plan, (_, _) -> turns.key++);
+        loop = new ClosedLoop(new LoadPlan(shares, keys, requests, connections, pipeline, 1));
     }
 
     /// Sends a batch, and returns the time until its last reply.
@@ -58,11 +26,8 @@ public final class Batches implements AutoCloseable {
     /// @param firstKey number of the key of the first request
     /// @throws IOException if a connection fails or stalls
     public Duration run(long firstKey, long count) throws IOException {
-        cycle.sent = 0;
-        cycle.key = firstKey;
         long began = System.nanoTime();
-        loop.start(count);
-        loop.runOut();
+        loop.runInOrder(firstKey, count);
         return Duration.ofNanos(System.nanoTime() - began);
     }
 

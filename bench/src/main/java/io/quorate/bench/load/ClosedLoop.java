@@ -26,10 +26,8 @@ final class ClosedLoop implements AutoCloseable {
     /// Longest delay in noticing the end of a phase when no reply arrives.
     private static final int SELECT_MILLIS = 10;
 
-    private final Workload workload;
     private final Request[] requests;
     private final RequestTemplate[] templates;
-    private final KeySequence keys;
     private final SplittableRandom random;
     private final Selector selector;
     private final List<Lane> lanes = new ArrayList<>();
@@ -43,11 +41,13 @@ final class ClosedLoop implements AutoCloseable {
 
     private long lastReplyNanos;
 
-    /// The source of keys for requests.
-    interface KeySequence {
-        /// @param share share of the connection that sends the request
-        long next(Share share, SplittableRandom random);
-    }
+    /// False while requests and keys are drawn at random.
+    private boolean isInOrder;
+
+    /// For requests in order: the index of the first key in its share, and the number of requests sent since.
+    private long firstKey;
+
+    private long sentCount;
 
     /// A connection and its requests in flight.
     private static final class Lane {
@@ -72,12 +72,8 @@ final class ClosedLoop implements AutoCloseable {
     }
 
     /// Opens all connections.
-    ///
-    /// @param keys draws the numbers of keys
-    ClosedLoop(LoadPlan plan, KeySequence keys) throws IOException {
-        this.workload = plan.workload();
-        this.requests = workload.requests().toArray(Request[]::new);
-        this.keys = keys;
+    ClosedLoop(LoadPlan plan) throws IOException {
+        this.requests = plan.requests().toArray(Request[]::new);
         this.random = new SplittableRandom(plan.seed());
         this.templates = new RequestTemplate[requests.length];
         int longest = 0;
@@ -106,10 +102,21 @@ final class ClosedLoop implements AutoCloseable {
     }
 
     /// Allows this many more requests, and sends the first of them on every connection. All connections must be idle.
+    /// All kinds of request are equally likely, and so are all keys of a connection's share.
     void start(long requestCount) throws IOException {
         budget = requestCount;
         lastReplyNanos = System.nanoTime();
         for (Lane lane : lanes) send(lane, System.nanoTime());
+    }
+
+    /// Sends the kinds of request in turn, with keys that count up, and waits for all replies.
+    void runInOrder(long first, long requestCount) throws IOException {
+        isInOrder = true;
+        firstKey = first;
+        sentCount = 0;
+        start(requestCount);
+        runOut();
+        isInOrder = false;
     }
 
     /// Keeps the connections busy until a deadline, or until the requests run out.
@@ -186,9 +193,10 @@ final class ClosedLoop implements AutoCloseable {
         lane.sentAtNanos = now;
         ByteBuffer out = lane.connection.out();
         for (int i = 0; i < count; i++) {
-            int kind = workload.next(random);
+            int kind = isInOrder ? (int) (sentCount % requests.length) : random.nextInt(requests.length);
+            long key = isInOrder ? firstKey + sentCount++ : random.nextLong(lane.share.count());
             lane.kinds[i] = (byte) kind;
-            templates[kind].encode(out, keys.next(lane.share, random), random);
+            templates[kind].encode(out, lane.share.keys().applyAsLong(key), random);
         }
         lane.connection.flush();
     }

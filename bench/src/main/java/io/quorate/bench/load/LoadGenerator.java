@@ -5,9 +5,8 @@ import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 
-/// Sends load to a RESP server from the caller's thread: [#fill] writes every key once, [#run] measures a workload.
+/// Sends load to a RESP server from the caller's thread: [#fill] writes every key once, [#run] measures a load.
 ///
 /// Error replies and replies of an unexpected type are counted and reported in the result. A connection that breaks, or
 /// that returns nothing for half a minute, ends the run with an [IOException].
@@ -23,17 +22,11 @@ public final class LoadGenerator {
     /// moments at which to read the server's resource usage.
     public interface WindowListener {
         /// A listener that does nothing.
-        WindowListener NONE = new WindowListener() {
-            @Override
-            public void opened() {}
+        WindowListener NONE = new WindowListener() {};
 
-            @Override
-            public void closed() {}
-        };
+        default void opened() throws IOException {}
 
-        void opened() throws IOException;
-
-        void closed() throws IOException;
+        default void closed() throws IOException {}
     }
 
     /// Writes every key once, in order, to the only server.
@@ -53,22 +46,10 @@ public final class LoadGenerator {
     /// @return a result whose window covers all writes; `operations` is the number of keys without errors
     public static LoadResult fill(Share share, KeySpace keys, Request write, int connections, int pipeline, long seed)
             throws IOException {
-        // The window is not used here; the plan checks the other arguments.
-        var plan = new LoadPlan(
-                List.of(share),
-                keys,
-                Workload.only(write),
-                connections,
-                pipeline,
-                Duration.ZERO,
-                Duration.ofNanos(1),
-                seed);
-        var written = new AtomicLong();
-        try (var loop = new ClosedLoop(plan, (_, _) -> share.keys().applyAsLong(written.getAndIncrement()))) {
-            Meter meter = Meter.start();
-            loop.start(share.count());
-            loop.runOut();
-            return meter.stop().result(loop.tally());
+        try (var loop = new ClosedLoop(new LoadPlan(List.of(share), keys, List.of(write), connections, pipeline, seed))) {
+            Clocks began = Clocks.now();
+            loop.runInOrder(0, share.count());
+            return began.elapsed().result(loop.tally(), loop.tally().operations());
         }
     }
 
@@ -85,59 +66,51 @@ public final class LoadGenerator {
 
     /// Warms the server up, then measures.
     ///
+    /// @param warmUp load before the window, not measured; zero or more
+    /// @param window length of the measurement; more than zero
     /// @param listener called at the ends of the window
     /// @throws IOException if a connection fails or stalls, or the server does not speak RESP
-    public static LoadResult run(LoadPlan plan, WindowListener listener) throws IOException {
-        try (var loop =
-                new ClosedLoop(plan, (share, random) -> share.keys().applyAsLong(random.nextLong(share.count())))) {
+    public static LoadResult run(LoadPlan plan, Duration warmUp, Duration window, WindowListener listener)
+            throws IOException {
+        if (warmUp.isNegative()) throw new IllegalArgumentException("warm-up: " + warmUp + " (must not be negative)");
+        if (!window.isPositive()) throw new IllegalArgumentException("window: " + window + " (must be positive)");
+        try (var loop = new ClosedLoop(plan)) {
             loop.start(Long.MAX_VALUE);
-            loop.runUntil(System.nanoTime() + plan.warmUp().toNanos());
+            loop.runUntil(System.nanoTime() + warmUp.toNanos());
+
             loop.tally().openWindow();
             listener.opened();
-            Meter meter = Meter.start();
-            loop.runUntil(meter.startNanos() + plan.window().toNanos());
-            Meter.Reading window = meter.stop();
+            Clocks opened = Clocks.now();
+            loop.runUntil(opened.wall.plus(window).toNanos());
+            Clocks measured = opened.elapsed();
             listener.closed();
             long operations = loop.tally().operations();
             loop.stop();
             // Requests still in flight were sent within the window, so their latency counts: otherwise a server that
             // stalls at the end would look better than it is.
             loop.runOut();
-            return window.result(loop.tally(), operations);
+            return measured.result(loop.tally(), operations);
         }
     }
 
-    /// Clock readings at the start of a window: elapsed time, and CPU time of the calling thread and of its process.
-    private record Meter(long startNanos, long threadCpuNanos, Duration processCpu) {
-        /// The time on each clock between start and stop.
-        record Reading(Duration elapsed, Duration threadCpu, Duration processCpu) {
-            LoadResult result(Tally tally) {
-                return result(tally, tally.operations());
-            }
-
-            LoadResult result(Tally tally, long operations) {
-                return new LoadResult(
-                        operations, elapsed, tally.latency(), tally.absent(), tally.errors(), threadCpu, processCpu);
-            }
+    /// The wall clock, and the CPU time of the calling thread and of its process.
+    private record Clocks(Duration wall, Duration threadCpu, Duration processCpu) {
+        static Clocks now() {
+            return new Clocks(
+                    Duration.ofNanos(System.nanoTime()),
+                    Duration.ofNanos(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime()),
+                    ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO));
         }
 
-        static Meter start() {
-            return new Meter(System.nanoTime(), threadCpu(), currentProcessCpu());
+        /// The time on each clock since these readings.
+        Clocks elapsed() {
+            Clocks now = now();
+            return new Clocks(now.wall.minus(wall), now.threadCpu.minus(threadCpu), now.processCpu.minus(processCpu));
         }
 
-        Reading stop() {
-            return new Reading(
-                    Duration.ofNanos(System.nanoTime() - startNanos),
-                    Duration.ofNanos(threadCpu() - threadCpuNanos),
-                    currentProcessCpu().minus(processCpu));
-        }
-
-        private static long threadCpu() {
-            return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-        }
-
-        private static Duration currentProcessCpu() {
-            return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
+        LoadResult result(Tally tally, long operations) {
+            return new LoadResult(
+                    operations, wall, tally.latency(), tally.absent(), tally.errors(), threadCpu, processCpu);
         }
     }
 }

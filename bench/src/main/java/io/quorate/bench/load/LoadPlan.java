@@ -1,27 +1,23 @@
 package io.quorate.bench.load;
 
-import java.time.Duration;
 import java.util.List;
 
-/// The plan of a run: servers, requests and durations.
+/// A load: its servers, requests and connections.
 ///
 /// @param shares the RESP servers, each with its keys; connections are assigned to them in turn
 /// @param keys format of all keys; each server's keys are drawn uniformly from its share
-/// @param workload the requests
+/// @param requests the kinds of request, 1 to 256; each is encoded once, and gets its key and value when it is sent
 /// @param connections 1 to 10,000
 /// @param pipeline requests that each connection has in flight, 1 to 1,024; they are sent together, and the next ones
 ///     when the last is answered
-/// @param warmUp load before the window, not measured; zero or more
-/// @param window length of the measurement; more than zero
-/// @param seed seed for keys, values and the order of a mixed workload
+/// @param seed seed for keys, values and the order of the requests
 public record LoadPlan(
         List<Share> shares,
         KeySpace keys,
-        Workload workload,
+        List<Request> requests,
         int connections,
         int pipeline,
-        Duration warmUp,
-        Duration window,
+        
         long seed) {
     /// More connections need more local ports than a system provides by default.
     static final int CONNECTIONS_MAX = 10_000;
@@ -32,13 +28,11 @@ public record LoadPlan(
 
     public LoadPlan {
         shares = List.copyOf(shares);
+        requests = List.copyOf(requests);
         if (shares.isEmpty()) throw new IllegalArgumentException("no server to load");
         bound("connections", connections, CONNECTIONS_MAX);
         bound("pipeline", pipeline, PIPELINE_MAX);
-        if (warmUp.isNegative()) throw new IllegalArgumentException("warm-up: " + warmUp + " (must not be negative)");
-        if (!window.isPositive()) throw new IllegalArgumentException("window: " + window + " (must be positive)");
-        List<Request> requests = workload.requests();
-        bound("kinds of request of workload " + workload.name(), requests.size(), REQUESTS_MAX);
+        bound("kinds of request", requests.size(), REQUESTS_MAX);
     }
 
     private static void bound(String what, int number, int max) {

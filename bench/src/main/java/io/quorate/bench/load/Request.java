@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A kind of request in a [Workload], and the reply that it must get.
+/// A kind of request in a [LoadPlan], and the reply that it must get.
 ///
 /// @param name name in messages and tables
 /// @param arguments the command's name first
@@ -23,19 +23,27 @@ public record Request(String name, List<Argument> arguments, ExpectedReply expec
         this(name, arguments, expected, Optional.empty());
     }
 
+    /// A request that has the name of its command.
+    ///
+    /// @param arguments those after the command's name, each an [Argument] or a word
+    public static Request of(ExpectedReply expected, String command, Object... arguments) {
+        List<Argument> all = new ArrayList<>(List.of(new Argument.Literal(command)));
+        for (Object argument : arguments) {
+            all.add(argument instanceof Argument one ? one : new Argument.Literal(argument.toString()));
+        }
+        return new Request(command, all, expected);
+    }
+
     /// `GET key`.
     public static Request get() {
-        return new Request("GET", List.of(new Argument.Literal("GET"), new Argument.Key()), ExpectedReply.BULK_STRING);
+        return of(ExpectedReply.BULK_STRING, "GET", new Argument.Key());
     }
 
     /// `SET key value`.
     ///
     /// @param valueBytes length of the value
     public static Request set(int valueBytes) {
-        return new Request(
-                "SET",
-                List.of(new Argument.Literal("SET"), new Argument.Key(), new Argument.Value(valueBytes)),
-                ExpectedReply.SIMPLE_STRING);
+        return of(ExpectedReply.SIMPLE_STRING, "SET", new Argument.Key(), new Argument.Value(valueBytes));
     }
 
     /// `MSET` of the key and those that follow it.
@@ -47,22 +55,19 @@ public record Request(String name, List<Argument> arguments, ExpectedReply expec
 
     /// `INCR key`.
     public static Request increment() {
-        return new Request("INCR", List.of(new Argument.Literal("INCR"), new Argument.Key()), ExpectedReply.INTEGER);
+        return of(ExpectedReply.INTEGER, "INCR", new Argument.Key());
     }
 
     /// `SADD key member`.
     ///
     /// @param members number of different members of a set
     public static Request addMember(long members) {
-        return new Request(
-                "SADD",
-                List.of(new Argument.Literal("SADD"), new Argument.Key(), new Argument.Member("member:", members)),
-                ExpectedReply.INTEGER);
+        return of(ExpectedReply.INTEGER, "SADD", new Argument.Key(), new Argument.Member("member:", members));
     }
 
     /// Moves 1 from the key to any key of a space, in `MULTI` and `EXEC`.
     public static Request transfer(KeySpace keys) {
-        var exec = new Request("EXEC", List.of(new Argument.Literal("EXEC")), ExpectedReply.AGGREGATE);
+        Request exec = of(ExpectedReply.AGGREGATE, "EXEC");
         Request credit = before(exec, new Argument.Literal("INCR"), new Argument.Member(keys.prefix(), keys.count()));
         return before(before(credit, new Argument.Literal("DECR"), new Argument.Key()), new Argument.Literal("MULTI"));
     }
@@ -87,9 +92,7 @@ public record Request(String name, List<Argument> arguments, ExpectedReply expec
 
     /// The same request, followed by `WAIT 1`: complete once one replica of Redis has the write as well.
     public Request andWaitForReplica() {
-        List<Argument> wait =
-                List.of(new Argument.Literal("WAIT"), new Argument.Literal("1"), new Argument.Literal(REPLICA_MILLIS));
-        return new Request(
-                name, arguments, expected, Optional.of(new Request("WAIT", wait, ExpectedReply.POSITIVE_INTEGER)));
+        Request wait = of(ExpectedReply.POSITIVE_INTEGER, "WAIT", 1, REPLICA_MILLIS);
+        return new Request(name, arguments, expected, Optional.of(wait));
     }
 }

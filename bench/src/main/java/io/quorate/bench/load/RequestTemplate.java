@@ -27,18 +27,8 @@ final class RequestTemplate {
     /// Source of the values; [#POOL_BYTES] longer than the longest value.
     private final byte[] pool;
 
-    /// A part of [#encoded] that is overwritten for each request; `offset` is its first byte.
-    private sealed interface Hole {
-        record Key(int offset, int step) implements Hole {}
-
-        record Member(int offset, long count) implements Hole {}
-
-        record Derived(int offset, Argument.Derived from) implements Hole {}
-
-        record Token(int offset) implements Hole {}
-
-        record Value(int offset, int bytes) implements Hole {}
-    }
+    /// The part of [#encoded] that is overwritten with an argument for each request; `offset` is its first byte.
+    private record Hole(int offset, Argument argument) {}
 
     /// @param seed seed of the pool of values
     RequestTemplate(Request request, KeySpace keys, long seed) {
@@ -68,15 +58,14 @@ final class RequestTemplate {
                     header(out, '$', bytes.length);
                     out.writeBytes(bytes);
                 }
-                case Argument.Key(int step) -> found.add(new Hole.Key(numbered(out, keys.prefix()), step));
-                case Argument.Member(String prefix, long count) ->
-                    found.add(new Hole.Member(numbered(out, prefix), count));
-                case Argument.Derived derived -> found.add(new Hole.Derived(numbered(out, derived.prefix()), derived));
-                case Argument.Token() ->
-                    found.add(new Hole.Token(numbered(out, "0".repeat(KeySpace.DIGITS)) - KeySpace.DIGITS));
+                case Argument.Key _ -> found.add(new Hole(numbered(out, keys.prefix()), argument));
+                case Argument.Member member -> found.add(new Hole(numbered(out, member.prefix()), argument));
+                case Argument.Derived derived -> found.add(new Hole(numbered(out, derived.prefix()), argument));
+                case Argument.Token _ ->
+                    found.add(new Hole(numbered(out, "0".repeat(KeySpace.DIGITS)) - KeySpace.DIGITS, argument));
                 case Argument.Value(int bytes) -> {
                     header(out, '$', bytes);
-                    found.add(new Hole.Value(out.size(), bytes));
+                    found.add(new Hole(out.size(), argument));
                     out.writeBytes(new byte[bytes]);
                     longest = Math.max(longest, bytes);
                 }
@@ -99,17 +88,17 @@ final class RequestTemplate {
         int start = out.position();
         out.put(encoded);
         for (Hole hole : holes) {
-            switch (hole) {
-                case Hole.Key(int offset, int step) -> digits(out, start + offset, key + step);
-                case Hole.Member(int offset, long count) -> digits(out, start + offset, random.nextLong(count));
-                case Hole.Derived(int offset, Argument.Derived from) ->
-                    digits(out, start + offset, (key * from.factor() + from.offset()) % from.count());
-                case Hole.Token(int offset) -> {
-                    digits(out, start + offset, tokenPrefix);
-                    digits(out, start + offset + KeySpace.DIGITS, tokenCount++);
+            int at = start + hole.offset;
+            switch (hole.argument) {
+                case Argument.Key(int step) -> digits(out, at, key + step);
+                case Argument.Member member -> digits(out, at, random.nextLong(member.count()));
+                case Argument.Derived from -> digits(out, at, (key * from.factor() + from.offset()) % from.count());
+                case Argument.Token _ -> {
+                    digits(out, at, tokenPrefix);
+                    digits(out, at + KeySpace.DIGITS, tokenCount++);
                 }
-                case Hole.Value(int offset, int bytes) ->
-                    out.put(start + offset, pool, random.nextInt(POOL_BYTES), bytes);
+                case Argument.Value(int bytes) -> out.put(at, pool, random.nextInt(POOL_BYTES), bytes);
+                case Argument.Literal _ -> {}
             }
         }
     }

@@ -80,15 +80,12 @@ final class RespConnection implements AutoCloseable {
 
     /// Sends as much of [#out()] as the socket accepts now. If anything is left, flush again when the selector reports
     /// the socket as writable.
-    ///
-    /// @return whether everything was sent
-    boolean flush() throws IOException {
+    void flush() throws IOException {
         out.flip();
         boolean sent = write(channel, tls, out);
         out.compact();
         int interest = sent ? SelectionKey.OP_READ : SelectionKey.OP_READ | SelectionKey.OP_WRITE;
         if (key.interestOps() != interest) key.interestOps(interest);
-        return sent;
     }
 
     /// Reads the bytes that have arrived.

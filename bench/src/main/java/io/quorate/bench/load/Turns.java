@@ -32,12 +32,12 @@ public final class Turns {
     /// @param errors as [LoadResult#errors], of both loads; reads that found nothing are errors, too
     public record Result(List<Pair> pairs, SortedMap<String, Long> errors) {}
 
-    /// Runs both loads in turns: for the warm-up of `base` without measuring, then for twice its window.
+    /// Runs both loads in turns: for the warm-up without measuring, then for twice the window.
     ///
     /// @throws IOException if a connection fails or stalls
-    public static Result run(LoadPlan base, LoadPlan other, ServerClock server) throws IOException {
-        try (var one = loop(base);
-                var two = loop(other)) {
+    public static Result run(LoadPlan base, LoadPlan other, Duration warmUp, Duration window, ServerClock server) throws IOException {
+        try (var one = new ClosedLoop(base);
+                var two = new ClosedLoop(other)) {
             long least = (long) ROUND_TRIPS_MIN * base.connections() * base.pipeline();
             long requests = least;
             long began = System.nanoTime();
@@ -46,7 +46,7 @@ public final class Turns {
                 nanos += turn(two, requests, server).elapsed().toNanos();
                 long fitting = requests * 2 * TURN.toNanos() / nanos;
                 requests = Math.max(least, (3 * requests + fitting) / 4);
-            } while (System.nanoTime() - began < base.warmUp().toNanos());
+            } while (System.nanoTime() - began < warmUp.toNanos());
 
             List<Pair> pairs = new ArrayList<>();
             began = System.nanoTime();
@@ -55,13 +55,9 @@ public final class Turns {
                 pairs.add(new Pair(turn(one, requests, server), turn(two, requests, server)));
                 Turn early = turn(two, requests, server);
                 pairs.add(new Pair(turn(one, requests, server), early));
-            } while (System.nanoTime() - began < 2 * base.window().toNanos());
+            } while (System.nanoTime() - began < 2 * window.toNanos());
             return new Result(pairs, errors(one.tally(), two.tally()));
         }
-    }
-
-    private static ClosedLoop loop(LoadPlan plan) throws IOException {
-        return new ClosedLoop(plan, (share, random) -> share.keys().applyAsLong(random.nextLong(share.count())));
     }
 
     private static Turn turn(ClosedLoop loop, long requests, ServerClock server) throws IOException {

@@ -1,6 +1,6 @@
 /// A load generator for servers that speak the Redis protocol: closed loop, one thread, one core.
 ///
-/// Begin at [LoadGenerator], which sends a [Workload] over a [KeySpace] and returns a [LoadResult]. Each connection has
+/// Begin at [LoadGenerator], which sends the [Request]s of a [LoadPlan] and returns a [LoadResult]. Each connection has
 /// one request, or one pipeline of them, in flight, and sends the next when all are answered. So the rate follows the
 /// server, and a slow server gets fewer requests (coordinated omission): the percentiles show the waiting time of such
 /// clients, not that of an open stream of users.

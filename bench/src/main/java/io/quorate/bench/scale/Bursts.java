@@ -2,10 +2,8 @@ package io.quorate.bench.scale;
 
 import io.quorate.bench.load.KeySpace;
 import io.quorate.bench.load.Share;
-import java.io.ByteArrayOutputStream;
+import io.quorate.server.client.RespClient;
 import java.io.IOException;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -15,13 +13,12 @@ import java.util.SplittableRandom;
 /// A few cores cannot keep many nodes busy. A burst gives each the batches that it would have if it were, and the pause
 /// after it gives each the same load in a cluster of any size.
 final class Bursts implements AutoCloseable {
-    private static final String OK = "+OK\r\n";
     private static final String VALUE = "v".repeat(100);
     private static final int ANSWER_MILLIS = 30_000;
 
-    private record Write(int node, byte[] request) {}
+    private record Write(int node, String[] request) {}
 
-    private final List<Socket> sockets = new ArrayList<>();
+    private final List<RespClient> clients = new ArrayList<>();
     private final List<Write> writes = new ArrayList<>();
     private final SplittableRandom random = new SplittableRandom(1);
 
@@ -38,42 +35,31 @@ final class Bursts implements AutoCloseable {
     private void add(Share share, KeySpace keys) throws IOException {
         for (long place = 0; place < share.count(); place++) {
             String key = keys.key(share.keys().applyAsLong(place));
-            String request = "*3\r\n$3\r\nSET\r\n$" + key.length() + "\r\n" + key + "\r\n$" + VALUE.length() + "\r\n"
-                    + VALUE + "\r\n";
-            writes.add(new Write(sockets.size(), request.getBytes(StandardCharsets.UTF_8)));
+            writes.add(new Write(clients.size(), new String[] {"SET", key, VALUE}));
         }
-        var socket = new Socket();
-        sockets.add(socket);
-        socket.setTcpNoDelay(true);
-        socket.setSoTimeout(ANSWER_MILLIS);
-        socket.connect(share.server());
+        clients.add(new RespClient(share.server(), ANSWER_MILLIS));
     }
 
     /// Sends so many writes in all, and waits for their replies.
     ///
     /// @throws IOException if one is refused, as after a change of leaders
     void send(int count) throws IOException {
-        List<ByteArrayOutputStream> requests =
-                sockets.stream().map(_ -> new ByteArrayOutputStream()).toList();
-        int[] counts = new int[sockets.size()];
+        List<List<String[]>> requests = clients.stream().<List<String[]>>map(_ -> new ArrayList<>()).toList();
         for (int i = 0; i < count; i++) {
             Write write = writes.get(random.nextInt(writes.size()));
-            requests.get(write.node()).writeBytes(write.request());
-            counts[write.node()]++;
+            requests.get(write.node()).add(write.request());
         }
-        for (int node = 0; node < counts.length; node++)
-            requests.get(node).writeTo(sockets.get(node).getOutputStream());
-        for (int node = 0; node < counts.length; node++) {
-            byte[] bytes = sockets.get(node).getInputStream().readNBytes(counts[node] * OK.length());
-            String replies = new String(bytes, StandardCharsets.UTF_8);
-            if (!replies.equals(OK.repeat(counts[node])))
-                throw new IOException(
-                        "a write was answered with '" + replies.replace(OK, "").strip() + "'");
+        for (int node = 0; node < clients.size(); node++) clients.get(node).send(requests.get(node));
+        for (int node = 0; node < clients.size(); node++) {
+            for (int left = requests.get(node).size(); left > 0; left--) {
+                Object reply = clients.get(node).receive();
+                if (!"OK".equals(reply)) throw new IOException("a write was answered with " + reply);
+            }
         }
     }
 
     @Override
     public void close() throws IOException {
-        for (Socket socket : sockets) socket.close();
+        for (RespClient client : clients) client.close();
     }
 }

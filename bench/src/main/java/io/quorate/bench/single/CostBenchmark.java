@@ -10,6 +10,7 @@ import io.quorate.bench.figures.Runner;
 import io.quorate.bench.figures.Sample;
 import io.quorate.bench.load.Access;
 import io.quorate.bench.load.KeySpace;
+import io.quorate.bench.load.LoadPlan;
 import io.quorate.bench.load.Request;
 import io.quorate.bench.load.Share;
 import io.quorate.bench.load.Turns;
@@ -153,10 +154,8 @@ final class CostBenchmark {
         Rounds.Round<IOException> next = round -> {
             Duration warmUp = round == 0 ? plan.warmUp() : Collections.min(List.of(plan.warmUp(), ROUND_WARM_UP));
             // The loads draw different keys: otherwise the later one would find them in the processor's cache.
-            rounds.add(Turns.run(
-                    load.on(load.share(server), warmUp, plan.window(), 2L * round),
-                    load.on(other, warmUp, plan.window(), 2L * round + 1),
-                    server::cpuTime));
+            LoadPlan without = load.on(load.share(server), 2L * round);
+            rounds.add(Turns.run(without, load.on(other, 2L * round + 1), warmUp, plan.window(), server::cpuTime));
             runner.progress(name
                     + Figures.figure(
                             ": %.1f %% so far", Estimate.median(losses(rounds)).value()));

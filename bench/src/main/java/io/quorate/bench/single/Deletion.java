@@ -32,7 +32,7 @@ record Deletion(Plan plan) implements SingleNodeRow.Drive {
     /// script's request and its reply is measured. The processor time of one script would be too coarse.
     @Override
     public Sample window(ServerProcess server, Duration length, int round) throws IOException {
-        Request script = SingleNodeRows.request(ExpectedReply.POSITIVE_INTEGER, "EVAL", SCRIPT, 0);
+        Request script = Request.of(ExpectedReply.POSITIVE_INTEGER, "EVAL", SCRIPT, 0);
         long began = System.nanoTime();
         long keys = 0;
         Duration elapsed = Duration.ZERO;

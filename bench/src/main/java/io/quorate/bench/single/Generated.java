@@ -10,7 +10,6 @@ import io.quorate.bench.load.LoadResult;
 import io.quorate.bench.load.Request;
 import io.quorate.bench.load.Share;
 import io.quorate.bench.load.Subscribers;
-import io.quorate.bench.load.Workload;
 import io.quorate.bench.peer.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,8 +18,9 @@ import java.util.List;
 
 /// A load from our own generator.
 ///
+/// @param requests are equally likely
 /// @param before runs before the row, so that the row finds its data
-record Generated(Plan plan, Workload workload, int connections, int pipeline, Preparation before)
+record Generated(Plan plan, List<Request> requests, int connections, int pipeline, Preparation before)
         implements SingleNodeRow.Drive {
     private static final int FILL_CONNECTIONS = 16;
     private static final int FILL_PIPELINE = 16;
@@ -44,30 +44,30 @@ record Generated(Plan plan, Workload workload, int connections, int pipeline, Pr
     @Override
     public void prepare(ServerProcess server) throws IOException {
         before.on(server);
-        if (!workload.requests().stream().allMatch(request -> request.name().matches("[GS]ET"))) warmUp(server);
+        if (!requests.stream().allMatch(request -> request.name().matches("[GS]ET"))) warmUp(server);
     }
 
     /// Sends the load for half of the plan's warm-up.
     void warmUp(ServerProcess server) throws IOException {
         Duration half = plan.warmUp().dividedBy(2);
         if (half.isPositive())
-            LoadGenerator.run(on(share(server), Duration.ZERO, half, 1), LoadGenerator.WindowListener.NONE);
+            LoadGenerator.run(on(share(server), 1), Duration.ZERO, half, LoadGenerator.WindowListener.NONE);
     }
 
     @Override
     public Sample window(ServerProcess server, Duration length, int round) throws IOException {
         var gauge = new Gauge(List.of(server));
         Duration warmUp = Collections.min(List.of(WINDOW_WARM_UP, length));
-        return gauge.sample(LoadGenerator.run(on(share(server), warmUp, length, round), gauge));
+        return gauge.sample(LoadGenerator.run(on(share(server), round), warmUp, length, gauge));
     }
 
     Share share(ServerProcess server) {
         return Share.all(server.address(), KeySpace.of(plan.keys()));
     }
 
-    LoadPlan on(Share share, Duration warmUp, Duration window, long seed) {
+    LoadPlan on(Share share, long seed) {
         return new LoadPlan(
-                List.of(share), KeySpace.of(plan.keys()), workload, connections, pipeline, warmUp, window, seed);
+                List.of(share), KeySpace.of(plan.keys()), requests, connections, pipeline, seed);
     }
 
     /// The same load while so many clients subscribe to [Subscribers#CHANNEL]. They connect anew for each

@@ -10,11 +10,9 @@ import io.quorate.bench.figures.Aim;
 import io.quorate.bench.figures.Aim.Figure;
 import io.quorate.bench.figures.Plan;
 import io.quorate.bench.load.Argument;
-import io.quorate.bench.load.ExpectedReply;
 import io.quorate.bench.load.KeySpace;
 import io.quorate.bench.load.Request;
 import io.quorate.bench.load.Subscribers;
-import io.quorate.bench.load.Workload;
 import io.quorate.bench.peer.Durability;
 import io.quorate.bench.peer.ServerCommand;
 import io.quorate.bench.single.SingleNodeRow.Drive;
@@ -70,7 +68,7 @@ record SingleNodeRows(Plan plan) {
 
     /// As many `GET` as `SET`.
     Generated mixed(int pipeline) {
-        return new Generated(plan, Workload.mixed(Request.get(), set(), 0.5), 64, pipeline, _ -> {});
+        return new Generated(plan, List.of(Request.get(), set()), 64, pipeline, _ -> {});
     }
 
     private List<SingleNodeRow> strings() {
@@ -87,10 +85,10 @@ record SingleNodeRows(Plan plan) {
     }
 
     private List<SingleNodeRow> collections() {
-        Request hset = request(INTEGER, "HSET", "bench-hash", KEY, value());
-        Request sadd = request(INTEGER, "SADD", "bench-set", KEY);
-        Request lpush = request(INTEGER, "LPUSH", "bench-list", value());
-        Request zadd = request(INTEGER, "ZADD", "bench-order", new Argument.Member("", plan.keys()), KEY);
+        Request hset = Request.of(INTEGER, "HSET", "bench-hash", KEY, value());
+        Request sadd = Request.of(INTEGER, "SADD", "bench-set", KEY);
+        Request lpush = Request.of(INTEGER, "LPUSH", "bench-list", value());
+        Request zadd = Request.of(INTEGER, "ZADD", "bench-order", new Argument.Member("", plan.keys()), KEY);
         List<Object> pairs = new ArrayList<>();
         for (int i = 0; i < KEYS_AT_ONCE; i++)
             pairs.addAll(List.of(new Argument.Member(keys().prefix(), plan.keys()), value()));
@@ -98,26 +96,26 @@ record SingleNodeRows(Plan plan) {
         List<SingleNodeRow> rows = new ArrayList<>();
         rows.add(synced("HSET fsync 64", filled(hset, hset), usual, P999));
         rows.add(buffered("HSET buffered 64", filled(hset, hset), rate(1), P999));
-        rows.add(synced("HGET 64", filled(hset, request(BULK_STRING, "HGET", "bench-hash", KEY)), usual));
+        rows.add(synced("HGET 64", filled(hset, Request.of(BULK_STRING, "HGET", "bench-hash", KEY)), usual));
         rows.addAll(writes("SADD", filled(sadd, sadd), usual));
-        rows.addAll(writes("SPOP", filled(sadd, sadd, request(BULK_STRING, "SPOP", "bench-set")), usual));
+        rows.addAll(writes("SPOP", filled(sadd, sadd, Request.of(BULK_STRING, "SPOP", "bench-set")), usual));
         rows.addAll(writes("LPUSH", filled(lpush, lpush), usual));
-        rows.addAll(writes("LPOP", filled(lpush, lpush, request(BULK_STRING, "LPOP", "bench-list")), usual));
-        rows.add(synced("LRANGE_100 64", filled(lpush, request(AGGREGATE, "LRANGE", "bench-list", 0, 99)), usual));
+        rows.addAll(writes("LPOP", filled(lpush, lpush, Request.of(BULK_STRING, "LPOP", "bench-list")), usual));
+        rows.add(synced("LRANGE_100 64", filled(lpush, Request.of(AGGREGATE, "LRANGE", "bench-list", 0, 99)), usual));
         rows.add(synced("ZADD fsync 64", filled(zadd, zadd), rate(0.9), P999));
         rows.add(buffered("ZADD buffered 64", filled(zadd, zadd), rate(0.85), P999));
-        rows.add(synced("ZRANGE_100 64", filled(zadd, request(AGGREGATE, "ZRANGE", "bench-order", 0, 99)), usual));
-        rows.addAll(writes("MSET_10", load(request(SIMPLE_STRING, "MSET", pairs.toArray()), 64, 1), usual));
+        rows.add(synced("ZRANGE_100 64", filled(zadd, Request.of(AGGREGATE, "ZRANGE", "bench-order", 0, 99)), usual));
+        rows.addAll(writes("MSET_10", load(Request.of(SIMPLE_STRING, "MSET", pairs.toArray()), 64, 1), usual));
         rows.add(synced("MGET_10 64", load(Request.getMany(keys(), KEYS_AT_ONCE), 64, 1), usual));
         return rows;
     }
 
     private List<SingleNodeRow> scripts() {
-        Request twoCalls = request(BULK_STRING, "EVAL", SCRIPT, 1, KEY, value());
+        Request twoCalls = Request.of(BULK_STRING, "EVAL", SCRIPT, 1, KEY, value());
         List<SingleNodeRow> rows = new ArrayList<>(writes("EVAL", load(twoCalls, 64, 1), rate(0.5)));
-        rows.add(script("loop", request(POSITIVE_INTEGER, "EVAL", LOOP, 0), rate(0.5)));
-        rows.add(script("hash", request(AGGREGATE, "EVAL", HASH, 1, new Argument.Member("hash:", HASHES), value())));
-        rows.add(script("cjson", request(BULK_STRING, "EVAL", JSON, 0, JOB)));
+        rows.add(script("loop", Request.of(POSITIVE_INTEGER, "EVAL", LOOP, 0), rate(0.5)));
+        rows.add(script("hash", Request.of(AGGREGATE, "EVAL", HASH, 1, new Argument.Member("hash:", HASHES), value())));
+        rows.add(script("cjson", Request.of(BULK_STRING, "EVAL", JSON, 0, JOB)));
         rows.add(synced(
                 "undeclared keys", new Deletion(plan), Aim.atMost(Figure.CPU, 5).times(ServerCommand.REDIS.name())));
         return rows;
@@ -130,17 +128,17 @@ record SingleNodeRows(Plan plan) {
 
     private List<SingleNodeRow> queues() {
         Request queue =
-                pair(request(INTEGER, "LPUSH", "bench-queue", value()), request(AGGREGATE, "BRPOP", "bench-queue", 0));
+                pair(Request.of(INTEGER, "LPUSH", "bench-queue", value()), Request.of(AGGREGATE, "BRPOP", "bench-queue", 0));
         Request stream = pair(
-                request(BULK_STRING, "XADD", "bench-stream", "MAXLEN", "~", plan.keys(), "*", "field", value()),
-                request(AGGREGATE, "XREADGROUP", (Object[])
+                Request.of(BULK_STRING, "XADD", "bench-stream", "MAXLEN", "~", plan.keys(), "*", "field", value()),
+                Request.of(AGGREGATE, "XREADGROUP", (Object[])
                         "GROUP bench-group bench-consumer COUNT 1 NOACK STREAMS bench-stream >".split(" ", -1)));
         List<SingleNodeRow> rows = new ArrayList<>(writes("QUEUE", load(queue, 64, 1), rate(0.8), P99));
-        Request create = request(SIMPLE_STRING, "XGROUP", "CREATE", "bench-stream", "bench-group", "$", "MKSTREAM");
+        Request create = Request.of(SIMPLE_STRING, "XGROUP", "CREATE", "bench-stream", "bench-group", "$", "MKSTREAM");
         var group = new Generated(
-                plan, Workload.only(stream), 64, 1, server -> Generated.fill(server, KeySpace.of(1), create));
+                plan, List.of(stream), 64, 1, server -> Generated.fill(server, KeySpace.of(1), create));
         rows.addAll(writes("STREAM", group, rate(0.6)));
-        Generated publishing = load(request(INTEGER, "PUBLISH", Subscribers.CHANNEL, value()), 16, 1);
+        Generated publishing = load(Request.of(INTEGER, "PUBLISH", Subscribers.CHANNEL, value()), 16, 1);
         for (int count : new int[] {1, 100, 10_000})
             rows.add(buffered("PUBLISH to " + count, publishing.beside(count), rate(0.7)));
         return rows;
@@ -184,14 +182,14 @@ record SingleNodeRows(Plan plan) {
     }
 
     Generated load(Request request, int connections, int pipeline) {
-        return new Generated(plan, Workload.only(request), connections, pipeline, _ -> {});
+        return new Generated(plan, List.of(request), connections, pipeline, _ -> {});
     }
 
     /// Equally likely requests on a collection that `fill` has written.
     private Generated filled(Request fill, Request... requests) {
         return new Generated(
                 plan,
-                new Workload.Uniform(fill.name(), List.of(requests)),
+                List.of(requests),
                 64,
                 1,
                 server -> Generated.fill(server, keys(), fill));
@@ -212,14 +210,5 @@ record SingleNodeRows(Plan plan) {
     /// Two requests that are sent together and count as one.
     private static Request pair(Request one, Request other) {
         return new Request(one.name() + " " + other.name(), one.arguments(), one.expected(), Optional.of(other));
-    }
-
-    /// @param arguments arguments after the command's name, each an [Argument] or a word
-    static Request request(ExpectedReply expected, String command, Object... arguments) {
-        List<Argument> all = new ArrayList<>(List.of(new Argument.Literal(command)));
-        for (Object argument : arguments) {
-            all.add(argument instanceof Argument one ? one : new Argument.Literal(argument.toString()));
-        }
-        return new Request(command, all, expected);
     }
 }

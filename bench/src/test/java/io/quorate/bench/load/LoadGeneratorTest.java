@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 @Tag("batch")
 class LoadGeneratorTest {
     private static final KeySpace KEYS = KeySpace.of(1_000);
-    private static final Workload GET = Workload.only(Request.get());
-    private static final Workload HALF = Workload.mixed(Request.get(), Request.set(10), 0.5);
+    private static final List<Request> GET = List.of(Request.get());
+    private static final List<Request> HALF = List.of(Request.get(), Request.set(10));
 
     @Test
     void aFillWritesEveryKeyOnce() throws IOException {
@@ -77,7 +77,7 @@ class LoadGeneratorTest {
     void aRunCountsAndTimesReplies() throws IOException {
         try (var server = ConstantRespServer.start(ConstantRespServer::likeAStore)) {
             var window = new Window();
-            LoadResult result = LoadGenerator.run(plan(server, GET, 8, 4), window);
+            LoadResult result = run(plan(server, GET, 8, 4), window);
 
             assertThat(window.events).containsExactly("opened", "closed");
             assertThat(result.operations())
@@ -101,7 +101,7 @@ class LoadGeneratorTest {
     @Test
     void aMixedRunSendsBothAndExpectsTheRightReplyToEach() throws IOException {
         try (var server = ConstantRespServer.start(ConstantRespServer::likeAStore)) {
-            LoadResult result = LoadGenerator.run(plan(server, HALF, 3, 16), LoadGenerator.WindowListener.NONE);
+            LoadResult result = run(plan(server, HALF, 3, 16), LoadGenerator.WindowListener.NONE);
 
             assertThat(result.errors()).isEmpty();
             assertThat(server.requests().stream().map(List::getFirst).distinct().sorted())
@@ -121,10 +121,8 @@ class LoadGeneratorTest {
                     GET,
                     4,
                     2,
-                    Duration.ZERO,
-                    Duration.ofMillis(100),
                     1);
-            assertThat(LoadGenerator.run(plan, LoadGenerator.WindowListener.NONE)
+            assertThat(LoadGenerator.run(plan, Duration.ZERO, Duration.ofMillis(100), LoadGenerator.WindowListener.NONE)
                             .operations())
                     .isPositive();
 
@@ -180,7 +178,7 @@ class LoadGeneratorTest {
     void anErrorInTheWarmUpIsNotForgotten() throws IOException {
         try (var server = ConstantRespServer.start(
                 (request, number) -> number == 0 ? "-LOADING\r\n" : ConstantRespServer.likeAStore(request, number))) {
-            LoadResult result = LoadGenerator.run(plan(server, GET, 2, 1), LoadGenerator.WindowListener.NONE);
+            LoadResult result = run(plan(server, GET, 2, 1), LoadGenerator.WindowListener.NONE);
 
             assertThat(result.errors()).containsExactlyEntriesOf(new TreeMap<>(Map.of("GET: -LOADING", 2L)));
         }
@@ -210,7 +208,7 @@ class LoadGeneratorTest {
     @Test
     void aNilIsAbsentAndNoError() throws IOException {
         try (var server = ConstantRespServer.start((request, number) -> "$-1\r\n")) {
-            LoadResult result = LoadGenerator.run(plan(server, GET, 2, 2), LoadGenerator.WindowListener.NONE);
+            LoadResult result = run(plan(server, GET, 2, 2), LoadGenerator.WindowListener.NONE);
 
             assertThat(result.errors()).isEmpty();
             assertThat(result.absent()).isPositive().isGreaterThanOrEqualTo(result.operations());
@@ -270,31 +268,26 @@ class LoadGeneratorTest {
     void plansThatCannotBeRunAreRefused() {
         var nowhere = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
         Duration second = Duration.ofSeconds(1);
-        assertThatThrownBy(() -> new LoadPlan(List.of(Share.all(nowhere, KEYS)), KEYS, GET, 0, 1, second, second, 1))
+        var plan = new LoadPlan(List.of(Share.all(nowhere, KEYS)), KEYS, GET, 1, 1, 1);
+        assertThatThrownBy(() -> new LoadPlan(List.of(Share.all(nowhere, KEYS)), KEYS, GET, 0, 1, 1))
                 .hasMessage("connections: 0 (must be from 1 to 10000)");
         assertThatThrownBy(
-                        () -> new LoadPlan(List.of(Share.all(nowhere, KEYS)), KEYS, GET, 1, 1_025, second, second, 1))
+                        () -> new LoadPlan(List.of(Share.all(nowhere, KEYS)), KEYS, GET, 1, 1_025, 1))
                 .hasMessage("pipeline: 1025 (must be from 1 to 1024)");
         assertThatThrownBy(() ->
-                        new LoadPlan(List.of(Share.all(nowhere, KEYS)), KEYS, GET, 1, 1, second, Duration.ZERO, 1))
+                        LoadGenerator.run(plan, second, Duration.ZERO, new Window()))
                 .hasMessageContaining("window");
         assertThatThrownBy(() ->
-                        new LoadPlan(List.of(Share.all(nowhere, KEYS)), KEYS, GET, 1, 1, second.negated(), second, 1))
+                        LoadGenerator.run(plan, second.negated(), second, new Window()))
                 .hasMessageContaining("warm-up");
-        assertThatThrownBy(() -> Workload.mixed(Request.get(), Request.set(1), 1.5))
-                .hasMessageContaining("must be from 0 to 1");
     }
 
-    private static LoadPlan plan(ConstantRespServer server, Workload workload, int connections, int pipeline) {
-        return new LoadPlan(
-                List.of(Share.all(server.address(), KEYS)),
-                KEYS,
-                workload,
-                connections,
-                pipeline,
-                Duration.ofMillis(20),
-                Duration.ofMillis(250),
-                1);
+    private static LoadPlan plan(ConstantRespServer server, List<Request> requests, int connections, int pipeline) {
+        return new LoadPlan(List.of(Share.all(server.address(), KEYS)), KEYS, requests, connections, pipeline, 1);
+    }
+
+    private static LoadResult run(LoadPlan plan, LoadGenerator.WindowListener listener) throws IOException {
+        return LoadGenerator.run(plan, Duration.ofMillis(20), Duration.ofMillis(250), listener);
     }
 
     private static final class Window implements LoadGenerator.WindowListener {
