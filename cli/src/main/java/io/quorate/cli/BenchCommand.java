@@ -96,7 +96,7 @@ final class BenchCommand extends CommandGroup {
 
         @Override
         @SuppressWarnings("SystemOut") // the table is what the command is for
-        public Integer call() throws IOException {
+        public Integer call() throws IOException, InterruptedException {
             Options.atLeast("--elements", (double) elements, 100);
             CommandCosts.run(elements, folder.create(), System.out);
             return 0;
@@ -155,14 +155,12 @@ final class BenchCommand extends CommandGroup {
         @Override
         Benchmark benchmark(Runner runner) {
             var options = new AgingOptions(
-                    runner.launcher(),
                     nodes,
                     changes,
                     measuredChanges,
                     warmUpChanges == null ? OptionalInt.empty() : OptionalInt.of(warmUpChanges),
                     only,
-                    port == null ? OptionalInt.empty() : OptionalInt.of(port),
-                    runner.folder());
+                    port == null ? OptionalInt.empty() : OptionalInt.of(port));
             return new AgingBenchmark(runner, options);
         }
     }
@@ -303,18 +301,9 @@ final class BenchCommand extends CommandGroup {
         @Override
         Benchmark benchmark(Runner runner) {
             Path scripts = Path.of(runner.launcher()).toAbsolutePath().resolveSibling("bench/applications");
-            return new ApplicationsBenchmark(
-                    runner,
-                    new ApplicationsOptions(
-                            scripts,
-                            runner.launcher(),
-                            baseline.launcher(),
-                            redis,
-                            stores,
-                            options.plan(),
-                            seconds(settleSeconds),
-                            fillKeys,
-                            runner.folder()));
+            var setup = new ApplicationsOptions(
+                    scripts, baseline.launcher(), redis, stores, options.plan(), seconds(settleSeconds), fillKeys);
+            return new ApplicationsBenchmark(runner, setup);
         }
     }
 

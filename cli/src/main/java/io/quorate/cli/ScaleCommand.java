@@ -57,15 +57,8 @@ final class ScaleCommand extends BenchmarkCommand {
 
     @Override
     Benchmark benchmark(Runner runner) {
-        var options = new ScaleOptions(
-                runner.launcher(),
-                realCounts,
-                simulatedCounts,
-                rate,
-                burst,
-                warmUpWrites,
-                seconds(windowSeconds),
-                runner.folder());
+        var options = new ScaleOptions(realCounts, simulatedCounts, rate, burst, warmUpWrites, seconds(windowSeconds));
+
         return new ScaleBenchmark(runner, options, new Trials());
     }
 

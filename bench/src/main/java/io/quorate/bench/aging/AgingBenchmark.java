@@ -5,13 +5,11 @@ import io.quorate.bench.figures.Benchmark;
 import io.quorate.bench.figures.Reading;
 import io.quorate.bench.figures.Runner;
 import io.quorate.bench.figures.Sample;
-import io.quorate.bench.peer.Ports;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
 
 /// Runs each [Churn] on real nodes, and compares aged data with fresh data.
 ///
@@ -57,7 +55,8 @@ public final class AgingBenchmark implements Benchmark {
                 + AgingOptions.WINDOW_CHANGES + ". An operation is a round, which adds an element and removes one.");
         try (fresh;
                 aged) {
-            start();
+            aged.start(runner, options.nodes(), options.ports(0));
+            fresh.start(runner, options.nodes(), options.ports(1));
             runner.progress("warming up");
             for (Churn churn : options.workloads()) {
                 // The sides take turns, so that one compiles its code while the other works.
@@ -66,18 +65,6 @@ public final class AgingBenchmark implements Benchmark {
             }
             for (Churn churn : options.workloads()) compare(churn, age(churn));
         }
-    }
-
-    private void start() throws IOException {
-        int count = options.portCount();
-        int first = options.firstPort().orElse(0);
-        List<Integer> ports = options.firstPort().isPresent()
-                ? IntStream.range(first, first + count).boxed().toList()
-                : Ports.free(count);
-        aged.launch(options, ports.subList(0, count / 2));
-        fresh.launch(options, ports.subList(count / 2, count));
-        aged.connect();
-        fresh.connect();
     }
 
     private void warmUp(Side side, Churn churn) throws IOException {

@@ -1,5 +1,8 @@
 package io.quorate.bench.aging;
 
+import io.quorate.bench.cluster.LocalCluster;
+import io.quorate.bench.figures.Calm;
+import io.quorate.bench.figures.Runner;
 import io.quorate.bench.peer.Durability;
 import io.quorate.bench.peer.ServerCommand;
 import io.quorate.bench.peer.ServerProcess;
@@ -7,10 +10,9 @@ import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// One side of the comparison: a node or a cluster, and one connection to it.
@@ -20,27 +22,18 @@ final class Side implements AutoCloseable {
     private final List<ServerProcess> servers = new ArrayList<>();
     private @Nullable RespClient client;
 
-    /// Starts the nodes, and does not wait for them.
+    /// Starts the nodes, waits until they serve, and connects to the first.
     ///
     /// @param ports four for each node
-    void launch(AgingOptions options, List<Integer> ports) throws IOException {
-        int each = AgingOptions.PORTS_PER_NODE;
-        String join = IntStream.range(0, options.nodes())
-                .mapToObj(i -> "127.0.0.1:" + ports.get(i * each + 3))
-                .collect(Collectors.joining(","));
-        for (int i = 0; i < options.nodes(); i++) {
-            List<Integer> its = ports.subList(i * each, (i + 1) * each);
-            ServerCommand command = options.nodes() == 1
-                    ? ServerCommand.quorate(options.launcher()).with(List.of("--admin-port", "-1"))
-                    : ServerCommand.member(options.launcher(), "n" + (i + 1), join, its.get(1), its.get(2), its.get(3))
-                            .with(List.of(ServerCommand.SPREAD));
-            servers.add(ServerProcess.launch(command, Durability.FSYNC, options.folder(), its.getFirst()));
+    void start(Runner runner, int nodes, List<Integer> ports) throws IOException {
+        if (nodes == 1) {
+            ServerCommand alone = ServerCommand.quorate(runner.launcher()).with(List.of("--admin-port", "-1"));
+            servers.add(ServerProcess.launch(alone, Durability.FSYNC, runner.folder(), ports.getFirst()));
+            servers.getFirst().awaitReady(ServerProcess::isServing);
+        } else {
+            List<List<String>> arguments = Collections.nCopies(nodes, List.of(ServerCommand.SPREAD));
+            servers.addAll(new LocalCluster(runner.launcher(), runner.folder(), arguments, ports).nodes());
         }
-    }
-
-    /// Waits until the nodes serve, and connects to the first.
-    void connect() throws IOException {
-        for (ServerProcess server : servers) server.awaitReady(ServerProcess::isServing);
         client = new RespClient(servers.getFirst().address(), ANSWER_MILLIS);
     }
 
@@ -63,9 +56,7 @@ final class Side implements AutoCloseable {
 
     /// Processor time of all nodes since their start.
     Duration cpuTime() throws IOException {
-        Duration sum = Duration.ZERO;
-        for (ServerProcess server : servers) sum = sum.plus(server.cpuTime());
-        return sum;
+        return Calm.cpuTime(servers);
     }
 
     @Override

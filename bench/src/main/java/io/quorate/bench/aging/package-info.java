@@ -2,7 +2,7 @@
 ///
 /// Begin at [AgingBenchmark]; [Churn] lists the workloads. Run it with `./quorate bench aging`.
 ///
-/// May use `figures`, `peer` and `server.client`. Used by `cli`.
+/// May use `cluster`, `figures`, `peer` and `server.client`. Used by `cli`.
 @NullMarked
 package io.quorate.bench.aging;
 

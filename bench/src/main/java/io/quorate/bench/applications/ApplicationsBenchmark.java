@@ -88,7 +88,7 @@ public final class ApplicationsBenchmark implements Benchmark {
 
     private void measureStarts() throws IOException, InterruptedException {
         runner.progress("measuring " + ApplicationRow.START.title());
-        FirstMinute.measure(Reading.QUORATE, options.launcher(), options, runner);
+        FirstMinute.measure(Reading.QUORATE, runner.launcher(), options, runner);
         if (options.baseline().isPresent())
             FirstMinute.measure("baseline", options.baseline().get(), options, runner);
     }
@@ -104,7 +104,7 @@ public final class ApplicationsBenchmark implements Benchmark {
     /// Starts a store with its applications, and warms both up.
     private void start(Layout layout, List<ApplicationRow> rows) throws IOException, InterruptedException {
         runner.progress("starting " + Names.of(layout));
-        Deployment store = Deployment.start(layout, options);
+        Deployment store = Deployment.start(layout, options, runner);
         stores.put(layout, store);
         for (ApplicationRow row : rows) {
             var run = new Run(

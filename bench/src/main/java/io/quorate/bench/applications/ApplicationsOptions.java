@@ -11,26 +11,22 @@ import java.util.Optional;
 /// The scope and the duration of an [ApplicationsBenchmark].
 ///
 /// @param scripts the folder `bench/applications` of a checkout
-/// @param launcher path of the script `quorate`
 /// @param baseline path of the script of another build
 /// @param redis the program `redis-server`
 /// @param stores names of stores; empty for the default cluster, one partition of the baseline, and Redis
 /// @param plan its warm-up is run once for the rows that share keys, and once for the others
 /// @param settle time that a cluster gets to adapt to a load
 /// @param fillKeys number of other keys that the default cluster gets at the end; 0 for none
-/// @param folder folder of the stores' data
 public record ApplicationsOptions(
         Path scripts,
-        String launcher,
+
         Optional<String> baseline,
         String redis,
 
         List<String> stores,
         Plan plan,
         Duration settle,
-        long fillKeys,
-
-        Path folder) {
+        long fillKeys) {
 
     public ApplicationsOptions {
 

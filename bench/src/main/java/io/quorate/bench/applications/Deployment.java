@@ -2,6 +2,7 @@ package io.quorate.bench.applications;
 
 import io.quorate.bench.cluster.LocalCluster;
 import io.quorate.bench.cluster.RedisNodes;
+import io.quorate.bench.figures.Runner;
 import io.quorate.bench.peer.ServerCommand;
 import io.quorate.bench.peer.ServerProcess;
 import java.io.IOException;
@@ -18,15 +19,15 @@ record Deployment(List<ServerProcess> servers, ServerProcess entry, Optional<Loc
     private static final int NODES = 3;
     static final String TABLE = "default";
 
-    static Deployment start(Layout layout, ApplicationsOptions options) throws IOException {
+    static Deployment start(Layout layout, ApplicationsOptions options, Runner runner) throws IOException {
         if (layout == Layout.REDIS) {
             List<String> words = new ArrayList<>(ServerCommand.REDIS.words());
             words.set(0, options.redis());
-            List<ServerProcess> servers = RedisNodes.replicated(new ServerCommand("redis", words), options.folder());
+            List<ServerProcess> servers = RedisNodes.replicated(new ServerCommand("redis", words), runner.folder());
             return new Deployment(servers, servers.getFirst(), Optional.empty());
         }
-        String launcher = layout.isBaseline() ? options.baseline().orElseThrow() : options.launcher();
-        var cluster = new LocalCluster(launcher, options.folder(), Collections.nCopies(NODES, layout.arguments()));
+        String launcher = layout.isBaseline() ? options.baseline().orElseThrow() : runner.launcher();
+        var cluster = new LocalCluster(launcher, runner.folder(), Collections.nCopies(NODES, layout.arguments()));
         try {
             // Always a follower: otherwise chance would decide which store has to forward its requests.
             int entry = cluster.parts(TABLE).getFirst().leader().equals("n1") ? 2 : 1;

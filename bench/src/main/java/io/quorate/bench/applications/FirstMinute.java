@@ -27,7 +27,7 @@ final class FirstMinute {
         var command = new ServerCommand("dev", List.of(launcher, "dev", "--port", "{port}", "--data", "{data}"));
         Duration settle = options.settle();
         long began = System.nanoTime();
-        try (var dev = ServerProcess.launch(command, Durability.FSYNC, options.folder(), PORT)) {
+        try (var dev = ServerProcess.launch(command, Durability.FSYNC, runner.folder(), PORT)) {
             dev.awaitReady(_ -> dev.logTail().contains("Ctrl-C"));
             double serves = secondsSince(began);
             List<Double> rates = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.quorate.bench.applications;
 
+import io.quorate.bench.peer.ServerCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,16 +50,7 @@ record Programs(Path folder) {
     }
 
     boolean succeeds(String... command) throws InterruptedException {
-        try {
-            Process process = new ProcessBuilder(command)
-                    .directory(folder.toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            return process.waitFor() == 0;
-        } catch (IOException missing) {
-            return false;
-        }
+        return ServerCommand.succeeds(new ProcessBuilder(command).directory(folder.toFile()));
     }
 
     private static Optional<String> unless(boolean isPresent, String remedy) {

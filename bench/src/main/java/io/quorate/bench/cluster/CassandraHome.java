@@ -28,7 +28,7 @@ record CassandraHome(MavenProject project, Path java) {
     ///
     /// @param launcher path of the script `quorate`
     /// @throws IOException if the jars cannot be fetched, the launcher is not in a checkout, or there is no Java 17
-    static CassandraHome build(String launcher) throws IOException {
+    static CassandraHome build(String launcher) throws IOException, InterruptedException {
         Path java = findJava().orElseThrow(() -> new IOException("Java " + JAVA_VERSION + " is missing: " + INSTALL));
         return new CassandraHome(MavenProject.build(launcher, PROJECT), java);
     }

@@ -35,7 +35,7 @@ public final class ClusterBenchmark implements Benchmark {
         public Setup {
             baseline.ifPresent(Options::baseline);
             Options.atLeast("--nodes", nodes, 1);
-            Options.within("--idle-tables", idleTables, 0, QuorateTables.IDLE_TABLES_MAX);
+            Options.within("--idle-tables", idleTables, 0, QuorateStore.IDLE_TABLES_MAX);
             Options.atLeast("--kills", kills, 1);
         }
     }
@@ -94,11 +94,11 @@ public final class ClusterBenchmark implements Benchmark {
     }
 
     /// Builds the Java clients in advance. [#run] would leave their stores out if that fails.
-    public static void buildClients(String launcher) throws IOException {
+    public static void buildClients(String launcher) throws IOException, InterruptedException {
         var _ = JavaClients.build(launcher);
     }
 
-    private Optional<JavaClients> javaClients() {
+    private Optional<MavenProject> javaClients() throws InterruptedException {
         boolean arePeersDriven =
                 setup.peers && ClusterRows.contenders(rows).stream().anyMatch(Contender::needsJavaClients);
         if (!arePeersDriven && rows.stream().noneMatch(ClusterRow::needsJavaClients)) return Optional.empty();
@@ -111,9 +111,10 @@ public final class ClusterBenchmark implements Benchmark {
         }
     }
 
-    private Optional<CassandraHome> cassandra() {
+    private Optional<CassandraHome> cassandra() throws InterruptedException {
         boolean isNeeded = setup.peers
-                && ClusterRows.contenders(rows).stream().anyMatch(each -> each.needsCassandra() && each.isInstalled());
+                && ClusterRows.contenders(rows).stream().anyMatch(Contender::needsCassandra)
+                && CassandraHome.findJava().isPresent();
         if (!isNeeded) return Optional.empty();
         runner.progress("fetching the jars of Cassandra");
         try {
@@ -124,7 +125,7 @@ public final class ClusterBenchmark implements Benchmark {
         }
     }
 
-    private List<Contender> contenders(Settings settings) {
+    private List<Contender> contenders(Settings settings) throws InterruptedException {
         List<Contender> all = new ArrayList<>();
         for (Contender each : ClusterRows.contenders(rows)) {
             if (!setup.peers && each.host() != Contender.QUORATE && each != Contender.BASELINE) continue;

@@ -1,11 +1,8 @@
 package io.quorate.bench.cluster;
 
 import io.quorate.bench.peer.Durability;
-import java.io.File;
+import io.quorate.bench.peer.ServerCommand;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 
 /// The stores that are compared.
 enum Contender {
@@ -56,12 +53,9 @@ enum Contender {
         return install;
     }
 
-    boolean isInstalled() {
+    boolean isInstalled() throws InterruptedException {
         if (needsCassandra()) return CassandraHome.findJava().isPresent();
-        if (program.isEmpty()) return true;
-        return Pattern.compile(File.pathSeparator, Pattern.LITERAL)
-                .splitAsStream(System.getenv().getOrDefault("PATH", ""))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+        return program.isEmpty() || ServerCommand.isInstalled(program);
     }
 
     /// True if the project `bench/clients` is needed to start or to drive the store.
@@ -106,8 +100,12 @@ enum Contender {
         return new Load(operation, ofRow.connections(), ofRow.pipeline(), this == QUORATE_BY_KEY);
     }
 
-    /// Starts the store and writes all keys.
+    /// Starts the store. A [JavaStore] writes its keys later, when it is prepared for a load.
     Store start(Settings settings) throws IOException {
+        return Launch.of(settings.folder(), launch -> start(launch, settings));
+    }
+
+    private Store start(Launch launch, Settings settings) throws IOException {
         return switch (this) {
             case QUORATE,
                     QUORATE_LINEARIZABLE,
@@ -115,16 +113,16 @@ enum Contender {
                     QUORATE_WITHOUT_ONCE,
                     QUORATE_WRITES,
                     QUORATE_BY_KEY,
-                    BASELINE -> QuorateTables.start(settings);
-            case ETCD -> EtcdNodes.start(settings);
-            case REDIS_FSYNC -> RedisNodes.replicated(Durability.FSYNC, settings);
-            case REDIS_BUFFERED -> RedisNodes.replicated(Durability.BUFFERED, settings);
-            case REDISSON -> RedissonNodes.start(settings);
-            case REDIS_CLUSTER -> RedisNodes.cluster(0, settings);
-            case REDIS_CLUSTER_WITH_REPLICAS -> RedisNodes.cluster(1, settings);
-            case HAZELCAST -> HazelcastNodes.start(settings);
-            case CASSANDRA_BATCH -> CassandraNodes.start(Durability.FSYNC, settings);
-            case CASSANDRA_PERIODIC -> CassandraNodes.start(Durability.BUFFERED, settings);
+                    BASELINE -> QuorateStore.start(settings);
+            case ETCD -> EtcdNodes.start(launch, "key:", settings);
+            case REDIS_FSYNC -> RedisNodes.replicated(launch, Durability.FSYNC, settings);
+            case REDIS_BUFFERED -> RedisNodes.replicated(launch, Durability.BUFFERED, settings);
+            case REDISSON -> RedisNodes.redisson(launch, settings);
+            case REDIS_CLUSTER -> RedisNodes.cluster(launch, 0, settings);
+            case REDIS_CLUSTER_WITH_REPLICAS -> RedisNodes.cluster(launch, 1, settings);
+            case HAZELCAST -> HazelcastNodes.start(launch, settings);
+            case CASSANDRA_BATCH -> CassandraNodes.start(launch, Durability.FSYNC, settings);
+            case CASSANDRA_PERIODIC -> CassandraNodes.start(launch, Durability.BUFFERED, settings);
         };
     }
 }

@@ -19,7 +19,6 @@ import io.quorate.bench.load.LoadGenerator;
 import io.quorate.bench.load.LoadPlan;
 import io.quorate.bench.load.LoadResult;
 import io.quorate.bench.load.Request;
-import io.quorate.bench.peer.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,7 +85,7 @@ public final class ElasticBenchmark implements Benchmark {
     @Override
     public void run() throws IOException, InterruptedException {
         runner.note(plan.text());
-        try (var cluster = new LocalCluster(runner.launcher(), runner.folder())) {
+        try (var cluster = new LocalCluster(runner.launcher(), runner.folder(), LocalCluster.NODES)) {
             boolean hasTables = parts.contains("tables");
             if (hasTables) skew(cluster);
             if (hasTables && hasPeers) ranges(cluster);
@@ -104,10 +103,11 @@ public final class ElasticBenchmark implements Benchmark {
         }
     }
 
-    private LoadResult measure(LocalCluster cluster, KeySpace keys, List<Request> requests, int connections, Duration length)
+    private LoadResult measure(
+            LocalCluster cluster, KeySpace keys, List<Request> requests, int connections, Duration length)
             throws IOException {
         var load = new LoadPlan(cluster.shares(keys), keys, requests, connections, 1, ++seed);
-        return LoadGenerator.run(load, Duration.ZERO, length,  LoadGenerator.WindowListener.NONE);
+        return LoadGenerator.run(load, Duration.ZERO, length, LoadGenerator.WindowListener.NONE);
     }
 
     private LoadResult clean(LoadResult result) {
@@ -162,16 +162,10 @@ public final class ElasticBenchmark implements Benchmark {
                 keys.count(),
                 plan.valueBytes(),
                 runner.folder(),
-                Optional.empty(),
+                Optional.of(JavaClients.build(runner.launcher())),
                 Optional.empty());
-        try (Store etcd = EtcdNodes.start(its);
-                var client = new JavaClient(
-                        JavaClients.build(its.launcher()),
-                        "etcd-range",
-                        ServerProcess.addresses(etcd.servers()),
-                        keys.prefix(),
-                        its)) {
-            client.fill();
+        try (JavaStore etcd = Launch.of(runner.folder(), launch -> EtcdNodes.start(launch, keys.prefix(), its))) {
+            JavaClient client = etcd.clients().filled("etcd-range");
             compare(
                     "RANGE of 100 with values",
                     side(cluster, keys, range, RANGE_CONNECTIONS),
@@ -200,8 +194,8 @@ public final class ElasticBenchmark implements Benchmark {
     }
 
     private Side side(LocalCluster cluster, KeySpace keys, Request request, int connections) {
-        return length -> Sample.of(
-                clean(measure(cluster, keys, List.of(request), connections, length)).operationsPerSecond());
+        return length -> Sample.of(clean(measure(cluster, keys, List.of(request), connections, length))
+                .operationsPerSecond());
     }
 
     private void compare(String row, Side own, String otherName, Side other, Duration warmUpOfEach, double least)
@@ -300,9 +294,9 @@ public final class ElasticBenchmark implements Benchmark {
                         "the nodes are not idle after " + seconds + " s: the next figure before a change is too low");
                 return;
             }
-            Duration before = cluster.cpuTime();
+            Duration before = Calm.cpuTime(cluster.nodes());
             Calm.sleep(Duration.ofSeconds(1));
-            calm = cluster.cpuTime().minus(before).compareTo(IDLE_CPU) < 0 ? calm + 1 : 0;
+            calm = Calm.cpuTime(cluster.nodes()).minus(before).compareTo(IDLE_CPU) < 0 ? calm + 1 : 0;
         }
     }
 

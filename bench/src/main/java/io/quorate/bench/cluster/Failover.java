@@ -4,11 +4,12 @@ import static io.quorate.bench.figures.Calm.sleep;
 
 import io.quorate.bench.peer.ServerProcess;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /// Measures how long no client gets a write acknowledged after a leader is killed with `kill -9`.
 ///
@@ -16,6 +17,8 @@ import java.util.concurrent.locks.LockSupport;
 /// acknowledgement, from the kill until the node is back and the cluster has settled, so that it includes disturbances
 /// by the node's return.
 final class Failover {
+    static final String KEY = "key:failover";
+
     /// Time for a restarted node to catch up, and to lead again if it should.
     private static final Duration CALM = Duration.ofSeconds(4);
     private static final Duration BETWEEN_WRITES = Duration.ofMillis(10);
@@ -34,22 +37,14 @@ final class Failover {
         /// The leader of the key that is written.
         ServerProcess leader() throws IOException;
 
-        /// Connects a client to one node.
+        /// Writes the key through one node.
         ///
-        /// @throws IOException if the node cannot be reached
-        Writer writer(ServerProcess via) throws IOException;
+        /// @param again is asked after each acknowledgement whether to write once more
+        /// @throws IOException if the node cannot be reached, or a write was not acknowledged
+        void write(ServerProcess via, BooleanSupplier again) throws IOException;
 
-        /// True if a restarted node takes part again.
-        boolean isReady(ServerProcess server);
-    }
-
-    /// Writes the key once.
-    interface Writer extends AutoCloseable {
-        /// @throws IOException if the write was not acknowledged
-        void write() throws IOException;
-
-        @Override
-        default void close() throws IOException {}
+        /// Tells whether a restarted node takes part again.
+        ServerProcess.Probe probe();
     }
 
     Failover(Watched store, List<ServerProcess> servers) {
@@ -61,16 +56,16 @@ final class Failover {
     ///
     /// @return the longest time without acknowledged writes after each kill
     List<Duration> measure(int kills) throws IOException {
-        List<Thread> clients = new ArrayList<>();
         acknowledged();
-        for (ServerProcess server : servers) clients.add(Thread.ofVirtual().start(() -> writeOn(server)));
         List<Duration> pauses = new ArrayList<>();
-        try {
-            sleep(CALM);
-            for (int i = 0; i < kills; i++) pauses.add(kill());
-        } finally {
-            isOver = true;
-            for (Thread client : clients) join(client);
+        try (var clients = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (ServerProcess server : servers) clients.execute(() -> writeOn(server));
+            try {
+                sleep(CALM);
+                for (int i = 0; i < kills; i++) pauses.add(kill());
+            } finally {
+                isOver = true;
+            }
         }
         return pauses;
     }
@@ -88,24 +83,22 @@ final class Failover {
             sleep(BETWEEN_WRITES);
         }
         leader.restart();
-        leader.awaitReady(_ -> store.isReady(leader));
+        leader.awaitReady(store.probe());
         sleep(CALM);
         return longest();
     }
 
     private void writeOn(ServerProcess server) {
         while (!isOver) {
-            try (Writer writer = store.writer(server)) {
-                while (!isOver) {
-                    writer.write();
+            try {
+                store.write(server, () -> {
                     acknowledged();
-                    Thread.sleep(BETWEEN_WRITES);
-                }
+                    LockSupport.parkNanos(BETWEEN_WRITES.toNanos());
+                    return !isOver;
+                });
             } catch (IOException refused) {
                 // The node is dead, or knows no leader: try again until the measurement ends.
                 LockSupport.parkNanos(BETWEEN_WRITES.toNanos());
-            } catch (InterruptedException interrupt) {
-                return;
             }
         }
     }
@@ -126,14 +119,5 @@ final class Failover {
 
     private synchronized Duration longest() {
         return Duration.ofNanos(longestNanos);
-    }
-
-    private static void join(Thread client) throws IOException {
-        try {
-            client.join();
-        } catch (InterruptedException interrupt) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for a client to end");
-        }
     }
 }

@@ -30,7 +30,7 @@ final class Growth {
     /// @param idleTables see [ClusterBenchmark.Setup]
     record Shape(int nodes, int idleTables) {
         String text() {
-            int partitions = QuorateTables.PARTITIONS * (1 + idleTables);
+            int partitions = QuorateStore.PARTITIONS * (1 + idleTables);
             return String.format(Locale.ROOT, "%d nodes and %,d partitions", nodes, partitions);
         }
     }

@@ -4,13 +4,11 @@ import io.quorate.bench.figures.Gauge;
 import io.quorate.bench.figures.Sample;
 import io.quorate.bench.load.LoadResult;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,10 +29,9 @@ final class JavaClient implements AutoCloseable {
     /// @param store name of the client, as in `io.quorate.bench.clients.Main`
     /// @param nodes addresses of the nodes
     /// @param prefix prefix of all keys
-    JavaClient(JavaClients clients, String store, List<InetSocketAddress> nodes, String prefix, Settings settings)
-            throws IOException {
+    JavaClient(String store, List<InetSocketAddress> nodes, String prefix, Settings settings) throws IOException {
         keys = settings.keys();
-        List<String> words = new ArrayList<>(clients.java("-Xmx512m", "-XX:+UseSerialGC"));
+        List<String> words = JavaClients.java(settings.javaClients(), "-Xmx512m", "-XX:+UseSerialGC");
         words.add("io.quorate.bench.clients.Main");
         words.add(store);
         words.add(nodes.stream()
@@ -44,7 +41,7 @@ final class JavaClient implements AutoCloseable {
         words.add(Integer.toString(settings.valueBytes()));
         // Logs of the clients are not needed: errors are reported in the replies.
         process = new ProcessBuilder(words)
-                .redirectError(ProcessBuilder.Redirect.to(new File("/dev/null")))
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         answers = process.inputReader(StandardCharsets.UTF_8);
         orders = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
@@ -67,15 +64,9 @@ final class JavaClient implements AutoCloseable {
     Sample measure(boolean isWrite, int inFlight, Duration warmUp, Duration window, long seed, Gauge gauge)
             throws IOException {
         SortedMap<String, Long> errors = new TreeMap<>();
-        orders.println(String.join(
-                " ",
-                "run",
-                isWrite ? "write" : "read",
-                Integer.toString(inFlight),
-                Long.toString(warmUp.toMillis()),
-                Long.toString(window.toMillis()),
-                Long.toString(keys),
-                Long.toString(seed)));
+        String kind = isWrite ? "write" : "read";
+        orders.println("run " + kind + " " + inFlight + " " + warmUp.toMillis() + " " + window.toMillis() + " " + keys
+                + " " + seed);
         expect("opened", errors);
         gauge.opened();
         expect("closed", errors);

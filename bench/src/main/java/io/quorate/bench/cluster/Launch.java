@@ -1,42 +1,60 @@
 package io.quorate.bench.cluster;
 
+import io.quorate.bench.figures.Calm;
+import io.quorate.bench.peer.Durability;
+import io.quorate.bench.peer.ServerCommand;
 import io.quorate.bench.peer.ServerProcess;
 import java.io.IOException;
-import java.io.InterruptedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Starts the processes of a store, and stops them again if one of them fails.
+/// Starts the processes of a store, and stops them again if the store cannot be completed.
 final class Launch {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(100);
 
-    private Launch() {}
-
-    interface Start {
-        ServerProcess start(int number) throws IOException;
+    /// Adds servers to a launch, and creates a store from them.
+    interface Steps<T> {
+        T take(Launch launch) throws IOException;
     }
 
     interface Condition {
         boolean holds() throws IOException;
     }
 
-    interface Completion<T> {
-        T complete(List<ServerProcess> servers) throws IOException;
+    private final Path folder;
+    private final List<ServerProcess> servers = new ArrayList<>();
+
+    private Launch(Path folder) {
+        this.folder = folder;
     }
 
-    /// Starts all processes, waits until each is ready, and creates a store from them.
-    static <T> T all(int count, Start start, ServerProcess.Probe probe, Completion<T> completion) throws IOException {
-        List<ServerProcess> servers = new ArrayList<>();
+    /// @param folder folder of the servers' data
+    static <T> T of(Path folder, Steps<T> steps) throws IOException {
+        var launch = new Launch(folder);
         try {
-            for (int i = 0; i < count; i++) servers.add(start.start(i));
-            for (ServerProcess server : servers) server.awaitReady(probe);
-            return completion.complete(List.copyOf(servers));
+            return steps.take(launch);
         } catch (IOException | RuntimeException failure) {
-            for (ServerProcess server : servers) server.close();
+            for (ServerProcess server : launch.servers) server.close();
             throw failure;
         }
+    }
+
+    void add(ServerCommand command, Durability durability, int port) throws IOException {
+        servers.add(ServerProcess.launch(command, durability, folder, port));
+    }
+
+    void add(ServerCommand command, Durability durability, InetSocketAddress address) throws IOException {
+        servers.add(ServerProcess.launch(command, durability, folder, address));
+    }
+
+    /// Waits until each server is ready, and returns them all.
+    List<ServerProcess> awaitReady(ServerProcess.Probe probe) throws IOException {
+        for (ServerProcess server : servers) server.awaitReady(probe);
+        return List.copyOf(servers);
     }
 
     /// Waits until a condition holds.
@@ -48,12 +66,7 @@ final class Launch {
             if (System.nanoTime() - began > PATIENCE.toNanos()) {
                 throw new IOException("waited " + PATIENCE.toSeconds() + " s for " + what);
             }
-            try {
-                Thread.sleep(POLL);
-            } catch (InterruptedException interrupt) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted while waiting for " + what);
-            }
+            Calm.sleep(POLL);
         }
     }
 }

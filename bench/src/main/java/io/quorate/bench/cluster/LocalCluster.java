@@ -15,23 +15,23 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Nodes of Quorate on this machine, named n1, n2 and so on, which grow and shrink. Clients use the plain ports of the
-/// first three.
+/// Nodes of Quorate on this machine, named n1, n2 and so on, each in a zone of its own. The cluster can grow and
+/// shrink. Clients use the plain ports of the first three.
 public final class LocalCluster implements AutoCloseable {
-    private static final int NODES = 3;
+    /// The ports of a node, in this order: for clients, direct, admin and peer.
+    public static final int PORTS_A_NODE = 4;
+
+    static final int NODES = 3;
     private static final int ANSWER_MILLIS = 3_600_000;
-    private static final int PORTS_A_NODE = 4;
 
     /// A row of `TABLE PARTITIONS`.
     public record Part(String leader, long keyCount, long rate) {}
@@ -43,16 +43,20 @@ public final class LocalCluster implements AutoCloseable {
     private final List<ServerProcess> servers = new ArrayList<>();
     private final String join;
 
-    /// Three nodes whose tables begin with 64 partitions.
-    LocalCluster(String launcher, Path folder) throws IOException {
-        this(launcher, folder, Collections.nCopies(NODES, List.of(ServerCommand.SPREAD)));
+    /// Nodes whose tables begin with 64 partitions.
+    LocalCluster(String launcher, Path folder, int count) throws IOException {
+        this(launcher, folder, Collections.nCopies(count, List.of(ServerCommand.SPREAD)));
     }
 
     /// @param arguments further ones for each node
     public LocalCluster(String launcher, Path folder, List<List<String>> arguments) throws IOException {
+        this(launcher, folder, arguments, Ports.free(arguments.size() * PORTS_A_NODE));
+    }
+
+    public LocalCluster(String launcher, Path folder, List<List<String>> arguments, List<Integer> ports)
+            throws IOException {
         this.launcher = launcher;
         this.folder = folder;
-        List<Integer> ports = Ports.free(arguments.size() * PORTS_A_NODE);
         join = IntStream.range(0, arguments.size())
                 .mapToObj(i -> "127.0.0.1:" + ports.get(i * PORTS_A_NODE + 3))
                 .collect(Collectors.joining(","));
@@ -67,8 +71,12 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private void launch(List<Integer> ports, List<String> arguments) throws IOException {
-        var command = ServerCommand.member(
-                launcher, "n" + (servers.size() + 1), join, ports.get(1), ports.get(2), ports.get(3));
+        String name = "n" + (servers.size() + 1);
+        var command = new ServerCommand("quorate", List.of(launcher, "start", "--port", "{port}", "--data", "{data}"))
+                .with(List.of("--name", name, "--zone", name, "--join", join))
+                .with(List.of("--direct-port", Integer.toString(ports.get(1))))
+                .with(List.of("--admin-port", Integer.toString(ports.get(2))))
+                .with(List.of("--peer-port", Integer.toString(ports.get(3))));
         servers.add(ServerProcess.launch(command.with(arguments), Durability.FSYNC, folder, ports.getFirst()));
         directPorts.add(ports.get(1));
         adminPorts.add(ports.get(2));
@@ -86,34 +94,36 @@ public final class LocalCluster implements AutoCloseable {
     /// @param line a request with blanks between its words
     @Nullable
     Object call(String line) throws IOException {
-        try (var client = new RespClient(servers.getFirst().address(), ANSWER_MILLIS)) {
+        try (var client = client(1)) {
             return client.call(line.split(" ", -1));
         }
     }
 
     public List<Part> parts(String table) throws IOException {
         List<Part> parts = new ArrayList<>();
-        for (Object each : (List<?>) Objects.requireNonNull(call("TABLE PARTITIONS " + table))) {
-            List<?> pairs = (List<?>) each;
-            Function<String, Long> figure =
-                    name -> pairs.get(pairs.indexOf(name) + 1) instanceof Long number ? number : 0L;
-            parts.add(new Part(
-                    String.valueOf(pairs.get(pairs.indexOf("leader") + 1)),
-                    figure.apply("keys"),
-                    figure.apply("requests-per-second")));
+        for (Object row : rows("TABLE PARTITIONS " + table)) {
+            long keyCount = field(row, "keys") instanceof Long number ? number : 0;
+            long rate = field(row, "requests-per-second") instanceof Long number ? number : 0;
+            parts.add(new Part(String.valueOf(field(row, "leader")), keyCount, rate));
         }
         return parts;
     }
 
-    /// The prefixes of `GATHER LIST`; none for a release without that command.
+    /// The prefixes of `GATHER LIST`.
     public List<String> gatheredPrefixes() throws IOException {
-        try (RespClient client = client(1)) {
-            if (!(client.ask("GATHER", "LIST") instanceof List<?> rows)) return List.of();
-            return rows.stream()
-                    .map(row -> (List<?>) row)
-                    .map(pairs -> String.valueOf(pairs.get(pairs.indexOf("prefix") + 1)))
-                    .toList();
-        }
+        return rows("GATHER LIST").stream()
+                .map(row -> String.valueOf(field(row, "prefix")))
+                .toList();
+    }
+
+    private List<?> rows(String line) throws IOException {
+        return (List<?>) Objects.requireNonNull(call(line));
+    }
+
+    /// A value in a row of names and values.
+    private static @Nullable Object field(Object row, String name) {
+        List<?> pairs = (List<?>) row;
+        return pairs.get(pairs.indexOf(name) + 1);
     }
 
     public List<ServerProcess> nodes() {
@@ -186,13 +196,6 @@ public final class LocalCluster implements AutoCloseable {
     public boolean isMoving() throws IOException {
         return !List.of().equals(call("TABLE MOVES"))
                 || String.valueOf(call("NODE REPORT")).replace(" ", "").contains("\"in-place\":false");
-    }
-
-    /// The processor time of all nodes so far.
-    Duration cpuTime() throws IOException {
-        Duration sum = Duration.ZERO;
-        for (ServerProcess server : servers) sum = sum.plus(server.cpuTime());
-        return sum;
     }
 
     List<Share> shares(KeySpace keys) {

@@ -1,7 +1,7 @@
 package io.quorate.bench.cluster;
 
+import io.quorate.bench.peer.ServerCommand;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,23 +15,11 @@ record MavenProject(Path folder) {
     /// @param launcher path of the script `quorate`
     /// @param path path of the project in the checkout
     /// @throws IOException if the build fails, or the launcher is not in a checkout
-    static MavenProject build(String launcher, String path) throws IOException {
+    static MavenProject build(String launcher, String path) throws IOException, InterruptedException {
         Path folder = Path.of(launcher).toAbsolutePath().resolveSibling(path);
         if (!Files.isDirectory(folder)) throw new IOException(path + " must be built, which needs a checkout");
-        Process maven = new ProcessBuilder(launcher, "mvn", "-q", "-f", path, "package")
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        try {
-            if (maven.waitFor() != 0) {
-                throw new IOException(
-                        path + " cannot be built; for the reason run ./quorate mvn -f " + path + " package");
-            }
-        } catch (InterruptedException interrupt) {
-            maven.destroy();
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while " + path + " was built");
-        }
+        if (!ServerCommand.succeeds(new ProcessBuilder(launcher, "mvn", "-q", "-f", path, "package")))
+            throw new IOException(path + " cannot be built; for the reason run ./quorate mvn -f " + path + " package");
         return new MavenProject(folder);
     }
 

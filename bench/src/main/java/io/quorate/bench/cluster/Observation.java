@@ -13,7 +13,6 @@ import io.quorate.bench.peer.ServerProcess;
 import io.quorate.core.quorum.QuorumConfig;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,26 +56,20 @@ record Observation(Runner runner, String row, String title, Store store, int kil
     /// The cost of clients that wait in `BLPOP`, beside the same store without them: while nothing happens, and while
     /// elements arrive on other keys.
     void waiting() throws IOException {
-        List<InetSocketAddress> nodes = ServerProcess.addresses(store.servers());
-        for (InetSocketAddress node : nodes) {
-            try (var client = new RespClient(node, ANSWER_MILLIS)) {
-                client.call("CONFIG", "SET", "maxclients", Integer.toString(WAITING_COUNT + 100));
-            }
-        }
+        for (ServerProcess node : store.servers())
+            node.call("CONFIG", "SET", "maxclients", Integer.toString(WAITING_COUNT + 100));
         pushes(); // the first ones are compiled
         sleep(SETTLED);
         double idle = percent(() -> sleep(IDLE_WINDOW));
         double busy = percent(this::pushes);
         long before = residentBytes();
-        try (Waiters waiters = Waiters.connect(nodes, WAITING_COUNT)) {
+        try (Waiters waiters = Waiters.connect(ServerProcess.addresses(store.servers()), WAITING_COUNT)) {
             sleep(SETTLED);
             Calm.await(store.servers());
             beside("idle CPU", percent(() -> sleep(IDLE_WINDOW)), idle, SHARE, idle + 3);
             beside("CPU at 1,000 elements a second", percent(this::pushes), busy, SHARE, 1.1 * busy + 3);
             add("memory of a client", (residentBytes() - before) / 1e3 / WAITING_COUNT, "kB", 30);
-            try (var client = new RespClient(nodes.getFirst(), ANSWER_MILLIS)) {
-                client.call("RPUSH", Waiters.key(WAITING_COUNT - 1), "element");
-            }
+            store.servers().getFirst().call("RPUSH", Waiters.key(WAITING_COUNT - 1), "element");
             String reply = waiters.reply(WAITING_COUNT - 1);
             if (!reply.contains("element")) throw new IOException("a waiting client got " + reply);
         }
@@ -108,7 +101,7 @@ record Observation(Runner runner, String row, String title, Store store, int kil
 
     /// Time without acknowledged writes after the death of a leader.
     void failover() throws IOException {
-        pauses(new Failover(store.failover(), store.servers()).measure(kills), 0.6, 1.2);
+        pauses(new Failover(store.failover().orElseThrow(), store.servers()).measure(kills), 0.6, 1.2);
     }
 
     private void pauses(List<Duration> all, double medianMax, double longestMax) {

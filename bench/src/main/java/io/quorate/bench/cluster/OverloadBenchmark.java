@@ -57,7 +57,7 @@ public final class OverloadBenchmark implements Benchmark {
 
     @Override
     public void run() throws IOException, InterruptedException {
-        try (var cluster = new LocalCluster(runner.launcher(), runner.folder())) {
+        try (var cluster = new LocalCluster(runner.launcher(), runner.folder(), LocalCluster.NODES)) {
             cluster.call("ACL SETUSER light on >secret ~* +@all");
             usual(cluster.shares(KEYS), warmUp);
             overload(cluster, "through all nodes", cluster.shares(KEYS));

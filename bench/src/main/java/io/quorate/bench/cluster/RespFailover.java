@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /// Failovers of a cluster that speaks the Redis protocol.
@@ -17,7 +18,6 @@ import java.util.function.Function;
 record RespFailover(
         List<ServerProcess> servers, Function<ServerProcess, InetSocketAddress> askedAt, ServerProcess.Probe probe)
         implements Failover.Watched {
-    private static final String KEY = "key:failover";
     private static final int ANSWER_MILLIS = 5_000;
 
     @Override
@@ -27,7 +27,7 @@ record RespFailover(
             try {
                 int port = SlotMap.of(askedAt.apply(server))
                         .ports()
-                        .get(HashSlot.of(KEY.getBytes(StandardCharsets.US_ASCII)));
+                        .get(HashSlot.of(Failover.KEY.getBytes(StandardCharsets.US_ASCII)));
                 for (ServerProcess each : servers) {
                     if (askedAt.apply(each).getPort() == port) return each;
                 }
@@ -40,23 +40,10 @@ record RespFailover(
     }
 
     @Override
-    public Failover.Writer writer(ServerProcess via) throws IOException {
-        var client = new RespClient(via.address(), ANSWER_MILLIS);
-        return new Failover.Writer() {
-            @Override
-            public void write() throws IOException {
-                client.call("SET", KEY, "v");
-            }
-
-            @Override
-            public void close() throws IOException {
-                client.close();
-            }
-        };
-    }
-
-    @Override
-    public boolean isReady(ServerProcess server) {
-        return probe.isReady(server.address());
+    public void write(ServerProcess via, BooleanSupplier again) throws IOException {
+        try (var client = new RespClient(via.address(), ANSWER_MILLIS)) {
+            do client.call("SET", Failover.KEY, "v");
+            while (again.getAsBoolean());
+        }
     }
 }

@@ -9,7 +9,6 @@ import io.quorate.bench.load.LoadPlan;
 import io.quorate.bench.load.Request;
 import io.quorate.bench.load.Share;
 import io.quorate.bench.peer.ServerProcess;
-import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -28,17 +27,15 @@ record RespStore(List<ServerProcess> servers, Routes routes, int valueBytes, boo
     private static final int FILL_CONNECTIONS = 64;
     private static final int FILL_PIPELINE = 16;
     private static final int FILL_ATTEMPTS = 5;
-    private static final int ANSWER_MILLIS = 2_000;
     /// Number of different members of a set, as in the load on Cassandra.
     private static final int MEMBERS = 100;
 
-    /// The keys of each operation, and the nodes that serve them.
-    interface Routes {
-        /// The keys that an operation uses.
-        KeySpace keys(Load.Operation operation);
+    /// The keys that an operation uses, and the nodes that serve them, each with its keys.
+    record Route(KeySpace keys, List<Share> shares) {}
 
-        /// The current nodes for an operation, each with its keys.
-        List<Share> shares(Load.Operation operation) throws IOException;
+    interface Routes {
+        /// The current route of an operation.
+        Route of(Load.Operation operation) throws IOException;
     }
 
     /// Writes all keys of an operation; starts again if a leader has just changed.
@@ -53,12 +50,13 @@ record RespStore(List<ServerProcess> servers, Routes routes, int valueBytes, boo
 
     private SortedMap<String, Long> fillOnce(Load.Operation operation) throws IOException {
         SortedMap<String, Long> errors = new TreeMap<>();
-        KeySpace keys = routes.keys(operation);
-        List<Share> shares = routes.shares(operation);
+        Route route = routes.of(operation);
+        KeySpace keys = route.keys;
+        List<Share> shares = route.shares;
         // Where any node accepts all keys, one node writes them.
         if (shares.getFirst().count() == keys.count()) shares = shares.subList(0, 1);
         for (Share share : shares) {
-            errors.putAll(LoadGenerator.fill(share, keys, request(operation), FILL_CONNECTIONS, FILL_PIPELINE, 1)
+            errors.putAll(LoadGenerator.fill(share, keys, request(operation, keys), FILL_CONNECTIONS, FILL_PIPELINE, 1)
                     .errors());
         }
         return errors;
@@ -77,28 +75,24 @@ record RespStore(List<ServerProcess> servers, Routes routes, int valueBytes, boo
 
     @Override
     public Sample measure(Load load, Duration warmUp, Duration window, long seed) throws IOException {
-        var plan = new LoadPlan(
-                routes.shares(load.operation()),
-                routes.keys(load.operation()),
-                List.of(request(load.operation())),
-                load.connections(),
-                load.pipeline(),
-                seed);
+        Route route = routes.of(load.operation());
+        List<Request> requests = List.of(request(load.operation(), route.keys));
+        var plan = new LoadPlan(route.shares, route.keys, requests, load.connections(), load.pipeline(), seed);
         var gauge = new Gauge(servers);
         return gauge.sample(LoadGenerator.run(plan, warmUp, window, gauge));
     }
 
-    private Request request(Load.Operation operation) {
+    private Request request(Load.Operation operation, KeySpace keys) {
         return switch (operation) {
             case WRITE, WRITE_ANYWHERE, BUFFERED_WRITE, WRITE_W2_SYNCED, WRITE_W2, WRITE_W1 ->
                 write(Request.set(valueBytes));
             case INCREMENT, COUNT -> write(Request.increment());
             case COUNT_ONCE -> Request.increment().behind(new Argument.Literal("ONCE"), new Argument.Token());
             case CAUSAL_READ -> Request.get().behind(new Argument.Literal("AT"), new Argument.Literal("causal"));
-            case TRANSFER -> Request.transfer(routes.keys(operation));
-            case READ_TEN -> Request.getMany(routes.keys(operation), 10);
+            case TRANSFER -> Request.transfer(keys);
+            case READ_TEN -> Request.getMany(keys, 10);
             case READ_TEN_EVENTUAL ->
-                request(Load.Operation.READ_TEN).behind(new Argument.Literal("AT"), new Argument.Literal("eventual"));
+                Request.getMany(keys, 10).behind(new Argument.Literal("AT"), new Argument.Literal("eventual"));
             case ADD_MEMBER -> write(Request.addMember(MEMBERS));
             case BUFFERED_WRITE_FROM_JAVA, LOCK ->
                 throw new IllegalArgumentException("this load generator is not Lettuce");
@@ -111,17 +105,13 @@ record RespStore(List<ServerProcess> servers, Routes routes, int valueBytes, boo
     }
 
     @Override
-    public Failover.Watched failover() {
-        return new RespFailover(servers, ServerProcess::address, RespStore::isReplica);
+    public Optional<Failover.Watched> failover() {
+        return Optional.of(new RespFailover(servers, ServerProcess::address, RespStore::isReplica));
     }
 
     /// True if a restarted node of Redis Cluster, now a replica, has caught up with its new primary. Before that it
     /// could not take over from it.
-    private static boolean isReplica(InetSocketAddress server) {
-        try (var client = new RespClient(server, ANSWER_MILLIS)) {
-            return client.text("INFO", "replication").contains("master_link_status:up");
-        } catch (IOException notYet) {
-            return false;
-        }
+    static boolean isReplica(InetSocketAddress server) {
+        return ServerProcess.repliesWith(server, "master_link_status:up", "INFO", "replication");
     }
 }

@@ -21,7 +21,7 @@ record Settings(
         long keys,
         int valueBytes,
         Path folder,
-        Optional<JavaClients> builtClients,
+        Optional<MavenProject> builtClients,
         Optional<CassandraHome> builtCassandra) {
     /// The same settings for another cluster of Quorate.
     Settings withCluster(int otherNodes, int otherIdleTables) {
@@ -35,7 +35,7 @@ record Settings(
     }
 
     /// @throws IOException if the clients were not built
-    JavaClients javaClients() throws IOException {
+    MavenProject javaClients() throws IOException {
         return builtClients.orElseThrow(() -> new IOException("the Java clients are not built"));
     }
 

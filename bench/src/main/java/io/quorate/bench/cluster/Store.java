@@ -20,12 +20,10 @@ interface Store extends AutoCloseable {
         return "";
     }
 
-    /// Writes the keys of an operation that does not use those of the start. Called before the operation's first load.
+    /// Writes the keys of an operation, unless the start has written them. Called before the operation's first load.
     ///
     /// @return empty if the operation can run, otherwise the reason why the store does not support it
-    default Optional<String> prepare(Load.Operation operation) throws IOException {
-        return Optional.empty();
-    }
+    Optional<String> prepare(Load.Operation operation) throws IOException;
 
     /// Measures a load.
     ///
@@ -33,9 +31,7 @@ interface Store extends AutoCloseable {
     Sample measure(Load load, Duration warmUp, Duration window, long seed) throws IOException;
 
     /// Access for [Failover]; only for clusters that elect a new leader.
-    default Failover.Watched failover() {
-        throw new IllegalStateException(servers().getFirst().name() + " has no failover");
-    }
+    Optional<Failover.Watched> failover();
 
     @Override
     default void close() throws IOException {

@@ -6,7 +6,6 @@ import io.quorate.bench.figures.Runner;
 import io.quorate.server.process.WorkFolder;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,12 +53,7 @@ final class NodeDriver implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try {
-            process.destroyForcibly().waitFor();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while a node ended");
-        }
+        process.destroyForcibly().onExit().join();
         WorkFolder.delete(folder);
     }
 }

@@ -5,9 +5,7 @@ import io.quorate.core.report.TextTable;
 import io.quorate.server.process.WorkFolder;
 import io.quorate.storage.UnusableStoreException;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -128,7 +126,7 @@ public final class CommandCosts {
     ///
     /// @param elementsMax size of the largest collections, at least 100
     /// @param folder folder for the rows during the measurement
-    public static void run(long elementsMax, Path folder, PrintStream out) throws IOException {
+    public static void run(long elementsMax, Path folder, PrintStream out) throws IOException, InterruptedException {
         List<List<String>> lines = new ArrayList<>();
         for (String command : COMMANDS) lines.add(new ArrayList<>(List.of("`" + command.replace("*", "") + "`")));
         List<String> heads = new ArrayList<>(List.of("rows read + written, microseconds"));
@@ -141,18 +139,14 @@ public final class CommandCosts {
         out.print(table.markdown());
     }
 
-    private static void measure(long size, Path folder, List<List<String>> lines) throws IOException {
-        Path rows = Files.createTempDirectory(folder, "costs");
-        try (var commands = new CountedCommands(rows)) {
+    private static void measure(long size, Path folder, List<List<String>> lines)
+            throws IOException, InterruptedException {
+        try (var rows = new WorkFolder(folder, "costs");
+                var commands = new CountedCommands(rows.path())) {
             fill(commands, size);
             for (int i = 0; i < lines.size(); i++) lines.get(i).add(cost(commands, COMMANDS.get(i), size));
-        } catch (InterruptedException interrupt) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while measuring");
         } catch (UnusableStoreException failure) {
             throw new IOException(failure.getMessage(), failure);
-        } finally {
-            WorkFolder.delete(rows);
         }
     }
 

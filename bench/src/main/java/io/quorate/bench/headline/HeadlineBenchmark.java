@@ -99,15 +99,7 @@ public record HeadlineBenchmark(String launcher, String commit, Path folder) {
                 new ApplicationsBenchmark(
                         runner,
                         new ApplicationsOptions(
-                                scripts(),
-                                launcher,
-                                Optional.empty(),
-                                "redis-server",
-                                List.of(),
-                                plan,
-                                CLUSTER_WARM_UP,
-                                0,
-                                folder));
+                                scripts(), Optional.empty(), "redis-server", List.of(), plan, CLUSTER_WARM_UP, 0));
         };
     }
 

@@ -19,8 +19,6 @@ import io.quorate.bench.peer.ServerCommand;
 import io.quorate.bench.peer.ServerProcess;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -87,10 +85,7 @@ public final class LargeBenchmark implements Benchmark {
             List<Reading> readings = runner.compare(ROW, Rounds.exactly(WINDOW_COUNT), windows, aims);
             for (int i = 0; i < sides.size(); i++) sides.get(i).report(readings.get(i));
         } finally {
-            for (Side side : sides) {
-                side.server.thaw();
-                side.server.close();
-            }
+            for (Side side : sides) side.server.close();
         }
     }
 
@@ -111,13 +106,14 @@ public final class LargeBenchmark implements Benchmark {
             runner.note(server.name() + ", fill by MSET: "
                     + LoadGenerator.fillByMset(server.address(), keys, VALUE_BYTES, CONNECTIONS)
                             .summary());
-            writtenBefore = writtenBytes(server);
+            writtenBefore = server.writtenBytes();
             server.freeze();
         }
 
         Sample takeTurn(int round) throws IOException {
             List<Request> mixed = List.of(Request.get(), Request.set(VALUE_BYTES));
-            var plan = new LoadPlan(List.of(Share.all(server.address(), keys)), keys, mixed, CONNECTIONS, PIPELINE, round + 1);
+            var plan = new LoadPlan(
+                    List.of(Share.all(server.address(), keys)), keys, mixed, CONNECTIONS, PIPELINE, round + 1);
             var gauge = new Gauge(List.of(server));
             server.thaw();
             LoadResult result = LoadGenerator.run(plan, Duration.ZERO, window, gauge);
@@ -131,7 +127,7 @@ public final class LargeBenchmark implements Benchmark {
             List<Double> rates = load.all(Sample::value);
             add("last quarter / first", firstQuarter(rates.reversed()) / firstQuarter(rates), "x", Aim.atLeast(STEADY));
             add("on disk", sizeOf(server.data().toFile()) / 1e6, "MB");
-            add("written for a request", (double) (writtenBytes(server) - writtenBefore) / requestCount, "bytes");
+            add("written for a request", (double) (server.writtenBytes() - writtenBefore) / requestCount, "bytes");
             add("resident", residentBytes / 1e6, "MB");
         }
 
@@ -144,14 +140,6 @@ public final class LargeBenchmark implements Benchmark {
 
         private void add(String row, double value, String unit, Aim... aims) {
             runner.add(Reading.of(row, server.name(), unit, List.of(value)), aims);
-        }
-    }
-
-    private static long writtenBytes(ServerProcess server) throws IOException {
-        try (Stream<String> lines = Files.lines(Path.of("/proc/" + server.pid() + "/io"))) {
-            return lines.filter(line -> line.startsWith("write_bytes:"))
-                    .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-                    .sum();
         }
     }
 

@@ -46,7 +46,8 @@ public final class LoadGenerator {
     /// @return a result whose window covers all writes; `operations` is the number of keys without errors
     public static LoadResult fill(Share share, KeySpace keys, Request write, int connections, int pipeline, long seed)
             throws IOException {
-        try (var loop = new ClosedLoop(new LoadPlan(List.of(share), keys, List.of(write), connections, pipeline, seed))) {
+        try (var loop =
+                new ClosedLoop(new LoadPlan(List.of(share), keys, List.of(write), connections, pipeline, seed))) {
             Clocks began = Clocks.now();
             loop.runInOrder(0, share.count());
             return began.elapsed().result(loop.tally(), loop.tally().operations());

@@ -12,13 +12,8 @@ import java.util.List;
 ///     when the last is answered
 /// @param seed seed for keys, values and the order of the requests
 public record LoadPlan(
-        List<Share> shares,
-        KeySpace keys,
-        List<Request> requests,
-        int connections,
-        int pipeline,
-        
-        long seed) {
+        List<Share> shares, KeySpace keys, List<Request> requests, int connections, int pipeline, long seed) {
+
     /// More connections need more local ports than a system provides by default.
     static final int CONNECTIONS_MAX = 10_000;
     /// Longer pipelines would measure the generator's buffers instead of the server.

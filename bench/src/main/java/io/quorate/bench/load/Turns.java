@@ -35,7 +35,8 @@ public final class Turns {
     /// Runs both loads in turns: for the warm-up without measuring, then for twice the window.
     ///
     /// @throws IOException if a connection fails or stalls
-    public static Result run(LoadPlan base, LoadPlan other, Duration warmUp, Duration window, ServerClock server) throws IOException {
+    public static Result run(LoadPlan base, LoadPlan other, Duration warmUp, Duration window, ServerClock server)
+            throws IOException {
         try (var one = new ClosedLoop(base);
                 var two = new ClosedLoop(other)) {
             long least = (long) ROUND_TRIPS_MIN * base.connections() * base.pipeline();

@@ -2,8 +2,8 @@ package io.quorate.bench.peer;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The command line that starts a server, with placeholders for the parts that differ between starts.
@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 /// @param name name in tables
 /// @param words the program and its arguments, with the placeholders `{port}` and `{data}`
 public record ServerCommand(String name, List<String> words) {
+    private static final Pattern QUOTED = Pattern.compile("'([^']*)'|\"([^\"]*)\"");
+    private static final Pattern WORD = Pattern.compile("(?:[^ '\"]+|" + QUOTED + ")+");
+
     /// Redis with its append-only file, without snapshots.
     public static final ServerCommand REDIS = parse(
             "redis",
@@ -47,14 +50,23 @@ public record ServerCommand(String name, List<String> words) {
 
     /// True if a program is on the path, and tells its version.
     public static boolean isInstalled(String program) throws InterruptedException {
+        return succeeds(new ProcessBuilder(program, "--version"));
+    }
+
+    /// Runs a program and discards its output. False if the program is missing, or fails.
+    public static boolean succeeds(ProcessBuilder command) throws InterruptedException {
+        Process process;
         try {
-            Process version = new ProcessBuilder(program, "--version")
-                    .redirectErrorStream(true)
+            process = command.redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            return version.waitFor() == 0;
         } catch (IOException missing) {
             return false;
+        }
+        try {
+            return process.waitFor() == 0;
+        } finally {
+            process.destroy();
         }
     }
 
@@ -77,48 +89,16 @@ public record ServerCommand(String name, List<String> words) {
                         "maxclients=16000"));
     }
 
-    /// A node of a Quorate cluster, in a zone of its own.
-    ///
-    /// @param join the addresses of all nodes' peer ports, with commas between them
-    public static ServerCommand member(
-            String launcher, String name, String join, int directPort, int adminPort, int peerPort) {
-        return new ServerCommand("quorate", List.of(launcher, "start", "--port", "{port}", "--data", "{data}"))
-                .with(List.of("--name", name, "--zone", name, "--join", join))
-                .with(List.of("--direct-port", Integer.toString(directPort)))
-                .with(List.of("--admin-port", Integer.toString(adminPort)))
-                .with(List.of("--peer-port", Integer.toString(peerPort)));
-    }
-
     /// Splits a command line at spaces; quotes of both kinds group words. No other character is special.
     ///
     /// @throws IllegalArgumentException if a quote is not closed or a placeholder is missing
     public static ServerCommand parse(String name, String line) {
-        List<String> words = new ArrayList<>();
-        var word = new StringBuilder();
-        boolean inWord = false;
-        char quote = 0;
-        for (int i = 0; i < line.length(); i++) {
-            char next = line.charAt(i);
-            if (quote != 0) {
-                if (next == quote) {
-                    quote = 0;
-                } else {
-                    word.append(next);
-                }
-            } else if (next == '\'' || next == '"') {
-                quote = next;
-                inWord = true;
-            } else if (next == ' ') {
-                if (inWord) words.add(word.toString());
-                word.setLength(0);
-                inWord = false;
-            } else {
-                word.append(next);
-                inWord = true;
-            }
-        }
-        if (quote != 0) throw new IllegalArgumentException("a quote is not closed: " + line);
-        if (inWord) words.add(word.toString());
+        if (QUOTED.matcher(line).replaceAll("").matches("(?s).*['\"].*"))
+            throw new IllegalArgumentException("a quote is not closed: " + line);
+        List<String> words = WORD.matcher(line)
+                .results()
+                .map(word -> QUOTED.matcher(word.group()).replaceAll("$1$2"))
+                .toList();
         return new ServerCommand(name, words);
     }
 

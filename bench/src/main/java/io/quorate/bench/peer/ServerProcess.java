@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// A server that runs as a child of this process, on a free port of the loopback address, in a folder that is deleted
 /// when the server is closed.
@@ -21,7 +20,8 @@ import java.util.stream.Stream;
 /// Must be closed; if not, a shutdown hook kills the server when this process ends.
 public final class ServerProcess implements AutoCloseable {
     private static final Duration STOPPED_WITHIN = Duration.ofSeconds(20);
-    private static final int ANSWER_MILLIS = 2_000;
+    private static final int PROBE_MILLIS = 2_000;
+    private static final int ANSWER_MILLIS = 10_000;
 
     private final String name;
     private final WorkFolder folder;
@@ -133,22 +133,36 @@ public final class ServerProcess implements AutoCloseable {
     ///
     /// @throws IOException if the server has ended
     public long residentBytes() throws IOException {
-        try (Stream<String> lines = Files.lines(Path.of("/proc/" + process.pid() + "/status"))) {
-            String line = lines.filter(l -> l.startsWith("VmRSS:"))
-                    .findFirst()
-                    .orElseThrow(() -> new IOException(name + " has ended"));
-            return Long.parseLong(line.replaceAll("\\D", "")) * 1_024; // VmRSS:     12345 kB
+        return figure("status", "VmRSS:") * 1_024; // VmRSS:     12345 kB
+    }
+
+    /// The bytes that the server has written to disks since its start.
+    public long writtenBytes() throws IOException {
+        return figure("io", "write_bytes:");
+    }
+
+    /// The number in a line of one of the server's files in `/proc`.
+    private long figure(String file, String label) throws IOException {
+        String line = Files.readAllLines(Path.of("/proc/" + process.pid(), file)).stream()
+                .filter(l -> l.startsWith(label))
+                .findFirst()
+                .orElseThrow(() -> new IOException(name + " has ended"));
+        return Long.parseLong(line.replaceAll("\\D", ""));
+    }
+
+    /// Sends a request on a connection of its own. See [RespClient#text].
+    public String call(String... request) throws IOException {
+        try (var client = new RespClient(address, ANSWER_MILLIS)) {
+            return client.text(request);
         }
     }
 
     /// The version lines in the server's `INFO server`, such as `redis_version:7.0.15`.
     public String version() throws IOException {
-        try (var client = new RespClient(address, ANSWER_MILLIS)) {
-            return client.text("INFO", "server")
-                    .lines()
-                    .filter(l -> l.matches("(quorate|redis|valkey|kvrocks)_version:.*"))
-                    .collect(Collectors.joining(", "));
-        }
+        return call("INFO", "server")
+                .lines()
+                .filter(l -> l.matches("(quorate|redis|valkey|kvrocks)_version:.*"))
+                .collect(Collectors.joining(", "));
     }
 
     /// The last lines of the server's output.
@@ -176,19 +190,19 @@ public final class ServerProcess implements AutoCloseable {
 
     /// The probe for servers that speak the Redis protocol.
     public static boolean answersPing(InetSocketAddress server) {
-        try (var client = new RespClient(server, ANSWER_MILLIS)) {
-            return client.text("PING").equals("PONG");
-        } catch (IOException notYet) { // it does not listen yet, or returns `-LOADING`
-            return false;
-        }
+        return repliesWith(server, "PONG", "PING");
     }
 
     /// The probe for a node of a cluster, which answers `PING` before it carries requests out.
     public static boolean isServing(InetSocketAddress node) {
-        try (var client = new RespClient(node, ANSWER_MILLIS)) {
-            client.call("DBSIZE");
-            return true;
-        } catch (IOException notYet) {
+        return repliesWith(node, "", "DBSIZE");
+    }
+
+    /// True if a request succeeds, and its reply contains a text.
+    public static boolean repliesWith(InetSocketAddress server, String text, String... request) {
+        try (var client = new RespClient(server, PROBE_MILLIS)) {
+            return client.text(request).contains(text);
+        } catch (IOException notYet) { // it does not listen yet, or returns `-LOADING`
             return false;
         }
     }

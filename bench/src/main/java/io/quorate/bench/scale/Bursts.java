@@ -44,7 +44,8 @@ final class Bursts implements AutoCloseable {
     ///
     /// @throws IOException if one is refused, as after a change of leaders
     void send(int count) throws IOException {
-        List<List<String[]>> requests = clients.stream().<List<String[]>>map(_ -> new ArrayList<>()).toList();
+        List<List<String[]>> requests =
+                clients.stream().<List<String[]>>map(_ -> new ArrayList<>()).toList();
         for (int i = 0; i < count; i++) {
             Write write = writes.get(random.nextInt(writes.size()));
             requests.get(write.node()).add(write.request());

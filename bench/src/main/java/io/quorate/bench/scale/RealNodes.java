@@ -67,7 +67,7 @@ final class RealNodes {
     static Usage measure(ScaleOptions options, int count, Runner runner) throws IOException {
         List<String> arguments = List.of(ServerCommand.SPREAD, "--set=cores=2");
         try (var cluster =
-                new LocalCluster(options.launcher(), options.folder(), Collections.nCopies(count, arguments))) {
+                new LocalCluster(runner.launcher(), runner.folder(), Collections.nCopies(count, arguments))) {
             return new RealNodes(options, count, cluster, runner).measure();
         }
     }
@@ -171,10 +171,9 @@ final class RealNodes {
     }
 
     private List<ThreadTimes> threadTimes() {
-        List<ThreadTimes> all = new ArrayList<>();
-        for (int node = 1; node <= count; node++)
-            all.add(ThreadTimes.of(List.of(cluster.node(node).pid())));
-        return all;
+        return cluster.nodes().stream()
+                .map(node -> ThreadTimes.of(List.of(node.pid())))
+                .toList();
     }
 
     private static Rates rates(Reading before, Reading after, double seconds) {

@@ -2,29 +2,24 @@ package io.quorate.bench.scale;
 
 import io.quorate.bench.figures.Options;
 import io.quorate.bench.figures.Sample;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
 
 /// The options of [ScaleBenchmark].
 ///
-/// @param launcher path of the script `quorate`
 /// @param realCounts the sizes of the real clusters; none if only the simulator is to run
 /// @param simulatedCounts those of the simulated ones; the size of the largest real cluster is added if any is larger
 /// @param rate writes a second for each real node
 /// @param burst writes for each node that are sent together
 /// @param warmUpWrites writes for each node before the first window
-/// @param folder for the nodes' data; decides which disk is measured
 public record ScaleOptions(
-        String launcher,
         List<Integer> realCounts,
         List<Integer> simulatedCounts,
         int rate,
         int burst,
         int warmUpWrites,
-        Duration window,
-        Path folder) {
+        Duration window) {
     /// @throws IllegalArgumentException if a number is out of its range
     public ScaleOptions {
         realCounts = counts("--nodes", realCounts, 16);

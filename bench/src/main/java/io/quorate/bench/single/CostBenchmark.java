@@ -21,10 +21,10 @@ import io.quorate.server.authority.Authority;
 import io.quorate.server.authority.Issued;
 import io.quorate.server.authority.Subject;
 import io.quorate.server.client.RespClient;
+import io.quorate.server.process.WorkFolder;
 import io.quorate.server.tls.ClientTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,13 +100,12 @@ final class CostBenchmark {
     }
 
     private void measureTls(ServerCommand command) throws IOException {
-        Path folder = Files.createTempDirectory(runner.folder(), "quorate-bench-");
-        try {
+        try (var folder = new WorkFolder(runner.folder(), "quorate-bench-")) {
             var authority = Authority.create("bench");
-            Path trusted = authority.own().write(folder, "ca").certificate();
+            Path trusted = authority.own().write(folder.path(), "ca").certificate();
             Issued.Written own = authority
                     .issue(Subject.node("server", "localhost", "127.0.0.1"))
-                    .write(folder, "server");
+                    .write(folder.path(), "server");
             int port = Ports.free(1).getFirst();
             ServerProcess server;
             try {
@@ -127,11 +126,6 @@ final class CostBenchmark {
                 var address = new InetSocketAddress(server.address().getAddress(), port);
                 measure(server, Share.all(address, loads.keys()).by(access), TLS);
             }
-        } finally {
-            try (Stream<Path> files = Files.list(folder)) {
-                for (Path file : files.toList()) Files.delete(file);
-            }
-            Files.delete(folder);
         }
     }
 

@@ -66,8 +66,7 @@ record Generated(Plan plan, List<Request> requests, int connections, int pipelin
     }
 
     LoadPlan on(Share share, long seed) {
-        return new LoadPlan(
-                List.of(share), KeySpace.of(plan.keys()), requests, connections, pipeline, seed);
+        return new LoadPlan(List.of(share), KeySpace.of(plan.keys()), requests, connections, pipeline, seed);
     }
 
     /// The same load while so many clients subscribe to [Subscribers#CHANNEL]. They connect anew for each

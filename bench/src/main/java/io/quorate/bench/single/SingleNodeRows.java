@@ -127,16 +127,16 @@ record SingleNodeRows(Plan plan) {
     }
 
     private List<SingleNodeRow> queues() {
-        Request queue =
-                pair(Request.of(INTEGER, "LPUSH", "bench-queue", value()), Request.of(AGGREGATE, "BRPOP", "bench-queue", 0));
+        Request queue = pair(
+                Request.of(INTEGER, "LPUSH", "bench-queue", value()), Request.of(AGGREGATE, "BRPOP", "bench-queue", 0));
         Request stream = pair(
                 Request.of(BULK_STRING, "XADD", "bench-stream", "MAXLEN", "~", plan.keys(), "*", "field", value()),
                 Request.of(AGGREGATE, "XREADGROUP", (Object[])
                         "GROUP bench-group bench-consumer COUNT 1 NOACK STREAMS bench-stream >".split(" ", -1)));
         List<SingleNodeRow> rows = new ArrayList<>(writes("QUEUE", load(queue, 64, 1), rate(0.8), P99));
         Request create = Request.of(SIMPLE_STRING, "XGROUP", "CREATE", "bench-stream", "bench-group", "$", "MKSTREAM");
-        var group = new Generated(
-                plan, List.of(stream), 64, 1, server -> Generated.fill(server, KeySpace.of(1), create));
+        var group =
+                new Generated(plan, List.of(stream), 64, 1, server -> Generated.fill(server, KeySpace.of(1), create));
         rows.addAll(writes("STREAM", group, rate(0.6)));
         Generated publishing = load(Request.of(INTEGER, "PUBLISH", Subscribers.CHANNEL, value()), 16, 1);
         for (int count : new int[] {1, 100, 10_000})
@@ -187,12 +187,7 @@ record SingleNodeRows(Plan plan) {
 
     /// Equally likely requests on a collection that `fill` has written.
     private Generated filled(Request fill, Request... requests) {
-        return new Generated(
-                plan,
-                List.of(requests),
-                64,
-                1,
-                server -> Generated.fill(server, keys(), fill));
+        return new Generated(plan, List.of(requests), 64, 1, server -> Generated.fill(server, keys(), fill));
     }
 
     KeySpace keys() {

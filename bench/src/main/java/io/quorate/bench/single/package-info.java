@@ -3,8 +3,8 @@
 /// Begin at [SingleNodeBenchmark]. [SingleNodeRows] lists the loads and their targets, and [CostBenchmark]
 /// measures the costs of TLS and of users.
 ///
-/// May use `figures`, `load`, `peer`, `core.store`, `server.authority`, `server.client`, `server.tls` and
-/// `storage`. Used by `cli`.
+/// May use `figures`, `load`, `peer`, `core.store`, `server.authority`, `server.client`, `server.process`,
+/// `server.tls` and `storage`. Used by `cli`.
 ///
 /// The generator takes one core. On a machine of two cores, the servers and their background work share the other one.
 /// So each window also reports the share of its core that the generator used (near 100 % it was the bottleneck) and the

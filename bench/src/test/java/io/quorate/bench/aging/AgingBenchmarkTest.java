@@ -31,8 +31,7 @@ class AgingBenchmarkTest {
     }
 
     private static AgingOptions options(long changes, String... only) {
-        return new AgingOptions(
-                "quorate", 1, changes, 1_000, OptionalInt.empty(), List.of(only), OptionalInt.empty(), Path.of("."));
+        return new AgingOptions(1, changes, 1_000, OptionalInt.empty(), List.of(only), OptionalInt.empty());
     }
 
     @Test

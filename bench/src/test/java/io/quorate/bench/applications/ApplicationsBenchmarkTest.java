@@ -109,7 +109,6 @@ class ApplicationsBenchmarkTest {
 
     private ApplicationsOptions options(Path scripts, String rows) {
         var plan = new Plan(Rounds.exactly(1), BRIEF, BRIEF, 1, 10, List.of(rows.split(",", -1)));
-        return new ApplicationsOptions(
-                scripts, "quorate", Optional.empty(), "redis-server", List.of("redis"), plan, BRIEF, 0, folder);
+        return new ApplicationsOptions(scripts, Optional.empty(), "redis-server", List.of("redis"), plan, BRIEF, 0);
     }
 }

@@ -14,7 +14,7 @@ class MavenProjectTest {
     Path checkout;
 
     @Test
-    void aBuildGivesTheJars() throws IOException {
+    void aBuildGivesTheJars() throws Exception {
         Files.createDirectories(checkout.resolve("project"));
         String launcher = launcher("test \"$*\" = 'mvn -q -f project package' && cd \"${0%/*}\""
                 + " && mkdir -p project/target/lib && touch project/target/lib/store-5.0.jar");

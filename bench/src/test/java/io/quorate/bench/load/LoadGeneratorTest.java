@@ -271,14 +271,11 @@ class LoadGeneratorTest {
         var plan = new LoadPlan(List.of(Share.all(nowhere, KEYS)), KEYS, GET, 1, 1, 1);
         assertThatThrownBy(() -> new LoadPlan(List.of(Share.all(nowhere, KEYS)), KEYS, GET, 0, 1, 1))
                 .hasMessage("connections: 0 (must be from 1 to 10000)");
-        assertThatThrownBy(
-                        () -> new LoadPlan(List.of(Share.all(nowhere, KEYS)), KEYS, GET, 1, 1_025, 1))
+        assertThatThrownBy(() -> new LoadPlan(List.of(Share.all(nowhere, KEYS)), KEYS, GET, 1, 1_025, 1))
                 .hasMessage("pipeline: 1025 (must be from 1 to 1024)");
-        assertThatThrownBy(() ->
-                        LoadGenerator.run(plan, second, Duration.ZERO, new Window()))
+        assertThatThrownBy(() -> LoadGenerator.run(plan, second, Duration.ZERO, new Window()))
                 .hasMessageContaining("window");
-        assertThatThrownBy(() ->
-                        LoadGenerator.run(plan, second.negated(), second, new Window()))
+        assertThatThrownBy(() -> LoadGenerator.run(plan, second.negated(), second, new Window()))
                 .hasMessageContaining("warm-up");
     }
 

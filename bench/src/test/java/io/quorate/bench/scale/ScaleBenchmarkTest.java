@@ -16,7 +16,7 @@ class ScaleBenchmarkTest {
     void aMissedMustFailsTheRunAndAMissedAimDoesNot(@TempDir Path folder) throws Exception {
         var met = new CapturedRunner(folder);
         var missed = new CapturedRunner(folder);
-        var options = new ScaleOptions("none", List.of(0), List.of(9, 100), 1, 1, 0, Duration.ofSeconds(1), folder);
+        var options = new ScaleOptions(List.of(0), List.of(9, 100), 1, 1, 0, Duration.ofSeconds(1));
 
         assertThat(met.runner.run(new ScaleBenchmark(met.runner, options, new Growing(1.2))))
                 .isTrue();
@@ -35,7 +35,7 @@ class ScaleBenchmarkTest {
     }
 
     private static List<Integer> simulatedBeside(List<Integer> real, List<Integer> simulated) {
-        var options = new ScaleOptions("none", real, simulated, 1, 1, 0, Duration.ofSeconds(1), Path.of("unused"));
+        var options = new ScaleOptions(real, simulated, 1, 1, 0, Duration.ofSeconds(1));
         return options.simulatedCounts();
     }
 
