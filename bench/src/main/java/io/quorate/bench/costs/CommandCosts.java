@@ -2,6 +2,8 @@ package io.quorate.bench.costs;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.report.TextTable;
+import io.quorate.core.store.CacheBlocks;
+import io.quorate.core.store.RowMemory;
 import io.quorate.server.process.WorkFolder;
 import io.quorate.storage.UnusableStoreException;
 import java.io.IOException;
@@ -141,8 +143,10 @@ public final class CommandCosts {
 
     private static void measure(long size, Path folder, List<List<String>> lines)
             throws IOException, InterruptedException {
+        // Neither rows nor ranges are cached, so that every row that is read counts.
+        var memory = new RowMemory(0, CacheBlocks.HEAP, 0, RowMemory.COMMAND_BYTES_MAX, RowMemory.COMMAND_BYTES_MAX);
         try (var rows = new WorkFolder(folder, "costs");
-                var commands = new CountedCommands(rows.path())) {
+                var commands = new CountedCommands(rows.path(), memory)) {
             fill(commands, size);
             for (int i = 0; i < lines.size(); i++) lines.get(i).add(cost(commands, COMMANDS.get(i), size));
         } catch (UnusableStoreException failure) {

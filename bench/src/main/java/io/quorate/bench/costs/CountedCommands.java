@@ -34,7 +34,7 @@ import java.util.function.BooleanSupplier;
 
 /// Runs commands one after the other on rows in RocksDB, like a shard without the log and the clients, and counts rows.
 ///
-/// Each write is applied before the next command, and there is no row cache, so that every row that is read counts.
+/// Each write is applied before the next command.
 final class CountedCommands implements AutoCloseable {
     private static final long VALUE_BYTES_MAX = 64 << 20;
     private static final long BEGAN_MILLIS = 1_700_000_000_000L;
@@ -54,10 +54,11 @@ final class CountedCommands implements AutoCloseable {
     private long rowsWritten;
     private long applyingNanos;
 
-    CountedCommands(Path folder) throws UnusableStoreException {
+    /// @param memory has the caches; a row that is read from one does not count
+    CountedCommands(Path folder, RowMemory memory) throws UnusableStoreException {
         rocks = RocksStore.open(folder, RocksConfig.DEFAULT, answers::add);
         store = new CountingStore(rocks);
-        rows = new Rows(store, 0, new RowMemory(0), Rules.ALL);
+        rows = new Rows(store, 0, memory, Rules.ALL);
     }
 
     /// @param words the command's name first

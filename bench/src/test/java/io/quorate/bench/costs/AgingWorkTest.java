@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.bench.aging.Churn;
 import io.quorate.core.command.Reply;
+import io.quorate.core.store.RowMemory;
 import io.quorate.storage.UnusableStoreException;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +32,7 @@ class AgingWorkTest {
     @ParameterizedTest
     @MethodSource("workloads")
     void lateRoundsTouchNoMoreRowsThanEarlyOnes(Churn churn) throws UnusableStoreException, InterruptedException {
-        try (var commands = new CountedCommands(folder)) {
+        try (var commands = new CountedCommands(folder, new RowMemory(0))) {
             Churn.Run run = churn.on("k");
             rowsOf(commands, run.filling());
             long first = rowsOf(commands, run.rounds(WINDOW_ROUNDS));
@@ -52,7 +53,7 @@ class AgingWorkTest {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        try (var commands = new CountedCommands(folder)) {
+        try (var commands = new CountedCommands(folder, new RowMemory(0))) {
             Churn.Run run = churn.on("k");
             rowsOf(commands, run.filling());
             rowsOf(commands, run.rounds(WINDOW_ROUNDS));
