@@ -19,8 +19,6 @@ import io.quorate.bench.load.LoadGenerator;
 import io.quorate.bench.load.LoadPlan;
 import io.quorate.bench.load.LoadResult;
 import io.quorate.bench.load.Request;
-import io.quorate.bench.load.Workload;
-import io.quorate.bench.peer.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +33,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Measures range tables and the remedies for skew, and what clients notice of splits, merges, `TABLE ALTER` and nodes
 /// that come and go.
@@ -88,7 +85,7 @@ public final class ElasticBenchmark implements Benchmark {
     @Override
     public void run() throws IOException, InterruptedException {
         runner.note(plan.text());
-        try (var cluster = new LocalCluster(runner.launcher(), runner.folder())) {
+        try (var cluster = new LocalCluster(runner.launcher(), runner.folder(), LocalCluster.NODES)) {
             boolean hasTables = parts.contains("tables");
             if (hasTables) skew(cluster);
             if (hasTables && hasPeers) ranges(cluster);
@@ -106,10 +103,11 @@ public final class ElasticBenchmark implements Benchmark {
         }
     }
 
-    private LoadResult measure(LocalCluster cluster, KeySpace keys, Workload workload, int connections, Duration length)
+    private LoadResult measure(
+            LocalCluster cluster, KeySpace keys, List<Request> requests, int connections, Duration length)
             throws IOException {
-        var load = new LoadPlan(cluster.shares(keys), keys, workload, connections, 1, Duration.ZERO, length, ++seed);
-        return LoadGenerator.run(load, LoadGenerator.WindowListener.NONE);
+        var load = new LoadPlan(cluster.shares(keys), keys, requests, connections, 1, ++seed);
+        return LoadGenerator.run(load, Duration.ZERO, length, LoadGenerator.WindowListener.NONE);
     }
 
     private LoadResult clean(LoadResult result) {
@@ -128,20 +126,9 @@ public final class ElasticBenchmark implements Benchmark {
 
     private void skew(LocalCluster cluster) throws IOException {
         cluster.call("TABLE CREATE salted salt=8");
-        var add = new Request(
-                "COUNTER ADD",
-                List.of(
-                        new Argument.Literal("COUNTER"),
-                        new Argument.Literal("ADD"),
-                        new Argument.Key(),
-                        new Argument.Literal("1")),
-                ExpectedReply.SIMPLE_STRING);
-        clean(measure(
-                cluster,
-                new KeySpace("salted:", 1),
-                Workload.only(add),
-                CONNECTIONS,
-                plan.warmUp().plus(plan.window())));
+        Request add = Request.of(ExpectedReply.SIMPLE_STRING, "COUNTER", "ADD", new Argument.Key(), 1);
+        Duration length = plan.warmUp().plus(plan.window());
+        clean(measure(cluster, new KeySpace("salted:", 1), List.of(add), CONNECTIONS, length));
         busiest("one hot counter, salt=8", cluster.parts("salted"), LocalCluster.Part::rate);
         cluster.call("TABLE CREATE timed partition=range buckets=8");
         fill(cluster, new KeySpace("timed:", Math.min(TIMED_KEYS, plan.keys())));
@@ -166,11 +153,8 @@ public final class ElasticBenchmark implements Benchmark {
         var keys = new KeySpace("few:", Math.min(RANGE_KEYS_MAX, plan.keys()));
         cluster.call("TABLE CREATE few partition=range");
         fill(cluster, keys);
-        List<Argument> words = new ArrayList<>(Stream.of("RANGE", "few", "+", "LIMIT", "100", "WITHVALUES")
-                .map(Argument.Literal::new)
-                .toList());
-        words.add(2, new Argument.Member("[few:", keys.count()));
-        Workload range = Workload.only(new Request("RANGE", words, ExpectedReply.AGGREGATE));
+        var from = new Argument.Member("[few:", keys.count());
+        Request range = Request.of(ExpectedReply.AGGREGATE, "RANGE", "few", from, "+", "LIMIT", 100, "WITHVALUES");
         var its = new Settings(
                 runner.launcher(),
                 3,
@@ -178,16 +162,10 @@ public final class ElasticBenchmark implements Benchmark {
                 keys.count(),
                 plan.valueBytes(),
                 runner.folder(),
-                Optional.empty(),
+                Optional.of(JavaClients.build(runner.launcher())),
                 Optional.empty());
-        try (Store etcd = EtcdNodes.start(its);
-                var client = new JavaClient(
-                        JavaClients.build(its.launcher()),
-                        "etcd-range",
-                        ServerProcess.addresses(etcd.servers()),
-                        keys.prefix(),
-                        its)) {
-            client.fill();
+        try (JavaStore etcd = Launch.of(runner.folder(), launch -> EtcdNodes.start(launch, keys.prefix(), its))) {
+            JavaClient client = etcd.clients().filled("etcd-range");
             compare(
                     "RANGE of 100 with values",
                     side(cluster, keys, range, RANGE_CONNECTIONS),
@@ -201,12 +179,11 @@ public final class ElasticBenchmark implements Benchmark {
     }
 
     private void compare(LocalCluster cluster, Request request) throws IOException, InterruptedException {
-        Workload workload = Workload.only(request);
         compare(
                 request.name() + " by range",
-                side(cluster, ranged, workload, CONNECTIONS),
+                side(cluster, ranged, request, CONNECTIONS),
                 "quorate, by hash",
-                side(cluster, hashed, workload, CONNECTIONS),
+                side(cluster, hashed, request, CONNECTIONS),
                 plan.warmUp().plus(plan.window()).dividedBy(2),
                 0.8);
     }
@@ -216,9 +193,9 @@ public final class ElasticBenchmark implements Benchmark {
         Sample measure(Duration length) throws IOException;
     }
 
-    private Side side(LocalCluster cluster, KeySpace keys, Workload workload, int connections) {
-        return length -> Sample.of(
-                clean(measure(cluster, keys, workload, connections, length)).operationsPerSecond());
+    private Side side(LocalCluster cluster, KeySpace keys, Request request, int connections) {
+        return length -> Sample.of(clean(measure(cluster, keys, List.of(request), connections, length))
+                .operationsPerSecond());
     }
 
     private void compare(String row, Side own, String otherName, Side other, Duration warmUpOfEach, double least)
@@ -262,7 +239,7 @@ public final class ElasticBenchmark implements Benchmark {
     /// Reads and writes in equal parts, before a change and until it is over. Only the windows with a move count.
     private void during(LocalCluster cluster, String name, KeySpace keys, Duration quiet, List<String> requests)
             throws IOException {
-        Workload mixed = Workload.mixed(Request.get(), Request.set(plan.valueBytes()), 0.5);
+        List<Request> mixed = List.of(Request.get(), Request.set(plan.valueBytes()));
         awaitIdle(cluster);
         clean(measure(cluster, keys, mixed, CONNECTIONS, plan.warmUp()));
         List<Double> before = new ArrayList<>();
@@ -317,9 +294,9 @@ public final class ElasticBenchmark implements Benchmark {
                         "the nodes are not idle after " + seconds + " s: the next figure before a change is too low");
                 return;
             }
-            Duration before = cluster.cpuTime();
+            Duration before = Calm.cpuTime(cluster.nodes());
             Calm.sleep(Duration.ofSeconds(1));
-            calm = cluster.cpuTime().minus(before).compareTo(IDLE_CPU) < 0 ? calm + 1 : 0;
+            calm = Calm.cpuTime(cluster.nodes()).minus(before).compareTo(IDLE_CPU) < 0 ? calm + 1 : 0;
         }
     }
 

@@ -10,6 +10,7 @@ import io.quorate.bench.figures.Runner;
 import io.quorate.bench.figures.Sample;
 import io.quorate.bench.load.Access;
 import io.quorate.bench.load.KeySpace;
+import io.quorate.bench.load.LoadPlan;
 import io.quorate.bench.load.Request;
 import io.quorate.bench.load.Share;
 import io.quorate.bench.load.Turns;
@@ -20,10 +21,10 @@ import io.quorate.server.authority.Authority;
 import io.quorate.server.authority.Issued;
 import io.quorate.server.authority.Subject;
 import io.quorate.server.client.RespClient;
+import io.quorate.server.process.WorkFolder;
 import io.quorate.server.tls.ClientTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,13 +100,12 @@ final class CostBenchmark {
     }
 
     private void measureTls(ServerCommand command) throws IOException {
-        Path folder = Files.createTempDirectory(runner.folder(), "quorate-bench-");
-        try {
+        try (var folder = new WorkFolder(runner.folder(), "quorate-bench-")) {
             var authority = Authority.create("bench");
-            Path trusted = authority.own().write(folder, "ca").certificate();
+            Path trusted = authority.own().write(folder.path(), "ca").certificate();
             Issued.Written own = authority
                     .issue(Subject.node("server", "localhost", "127.0.0.1"))
-                    .write(folder, "server");
+                    .write(folder.path(), "server");
             int port = Ports.free(1).getFirst();
             ServerProcess server;
             try {
@@ -126,11 +126,6 @@ final class CostBenchmark {
                 var address = new InetSocketAddress(server.address().getAddress(), port);
                 measure(server, Share.all(address, loads.keys()).by(access), TLS);
             }
-        } finally {
-            try (Stream<Path> files = Files.list(folder)) {
-                for (Path file : files.toList()) Files.delete(file);
-            }
-            Files.delete(folder);
         }
     }
 
@@ -153,10 +148,8 @@ final class CostBenchmark {
         Rounds.Round<IOException> next = round -> {
             Duration warmUp = round == 0 ? plan.warmUp() : Collections.min(List.of(plan.warmUp(), ROUND_WARM_UP));
             // The loads draw different keys: otherwise the later one would find them in the processor's cache.
-            rounds.add(Turns.run(
-                    load.on(load.share(server), warmUp, plan.window(), 2L * round),
-                    load.on(other, warmUp, plan.window(), 2L * round + 1),
-                    server::cpuTime));
+            LoadPlan without = load.on(load.share(server), 2L * round);
+            rounds.add(Turns.run(without, load.on(other, 2L * round + 1), warmUp, plan.window(), server::cpuTime));
             runner.progress(name
                     + Figures.figure(
                             ": %.1f %% so far", Estimate.median(losses(rounds)).value()));
