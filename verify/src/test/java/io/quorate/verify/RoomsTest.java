@@ -46,7 +46,7 @@ class RoomsTest {
     }
 
     @Test
-    void onlyExpiryUsesAnotherChecker() {
+    void noCheckerUsesAnotherOne() {
         for (var room : new String[] {"linearizability", "durability", "serializability"}) {
             classes()
                     .that()

@@ -6,7 +6,6 @@ import io.quorate.verify.linearizability.Verdict.Linearizable;
 import io.quorate.verify.linearizability.Verdict.Undecided;
 import io.quorate.verify.linearizability.Verdict.Violation;
 import io.quorate.verify.model.Model;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -39,19 +38,11 @@ public final class Linearizability {
     /// As [#check(Model, History)].
     ///
     /// @param statesMax configurations to visit for one key before giving up, at least 1
+    /// @return the first violation; if there is none, the first key whose search gave up
     public static <S, O, R> Verdict check(Model<S, O, R> model, History<O, R> history, int statesMax) {
-        return check(model, history.callsByKey().values(), statesMax);
-    }
-
-    /// Checks each object against a model of its own.
-    ///
-    /// @param objects all calls of each object, in any order
-    /// @param statesMax configurations to visit for one object before giving up, at least 1
-    /// @return the first violation; if there is none, the first object whose search gave up
-    public static <S, O, R> Verdict check(Model<S, O, R> model, Collection<List<Call<O, R>>> objects, int statesMax) {
         long states = 0;
         Optional<Undecided> undecided = Optional.empty();
-        for (var calls : objects) {
+        for (var calls : history.callsByKey().values()) {
             var timeline = Timeline.of(calls);
             switch (search(model, timeline, statesMax)) {
                 case Answer.Explained<O, R, S> explained -> states += explained.states();
