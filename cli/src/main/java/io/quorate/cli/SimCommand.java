@@ -168,9 +168,9 @@ final class SimCommand extends BaseCommand {
             throw wrong("--first-seed: " + firstSeed + " (needs --seeds or --storms)");
         }
         Profile tried = what.explore ? Profile.LOG : profile;
-        if (without != null && !tried.rules().contains(without)) {
+        if (without != null && !tried.plan().rules().contains(without)) {
             throw wrong("--without: " + without + " (must be a rule that the profile " + tried + " tests, such as "
-                    + tried.rules().getFirst() + ")");
+                    + tried.plan().rules().getFirst() + ")");
         }
         if (minutes != 0 && (!what.explore || minutes < 0)) {
             throw wrong("--minutes: " + minutes + " (needs --explore, and must be at least 1)");

@@ -57,15 +57,15 @@ final class Faults {
             case 9 -> {
                 if (!node.settings().isBuffered()) node.disk().setForgetful();
                 node.disk().failNextSync();
-                runFor(3_000_000_000L);
+                run.pass(3_000_000_000L);
             }
             case 10 -> {
                 node.disk().failNextWrite();
-                runFor(3_000_000_000L);
+                run.pass(3_000_000_000L);
             }
             case 11 -> {
                 node.store().failNext();
-                runFor(3_000_000_000L);
+                run.pass(3_000_000_000L);
             }
             case 12 -> checkpoint();
             case 13 -> {
@@ -80,7 +80,7 @@ final class Faults {
             }
         }
         if (!node.isUp()) {
-            runFor(chance.between(1_000_000, 1_000_000_000));
+            run.pass(chance.between(1_000_000, 1_000_000_000));
             node.restart();
         }
     }
@@ -95,7 +95,7 @@ final class Faults {
 
     private void rush() {
         if (node.isServing()) rushOfClients.run();
-        if (chance.oneIn(2)) runFor(chance.between(0, 10_000_000));
+        if (chance.oneIn(2)) run.pass(chance.between(0, 10_000_000));
         long patience = run.nowNanos() + 1_000_000_000;
         while (node.isUp()
                 && !node.disk().isBusy()
@@ -116,7 +116,7 @@ final class Faults {
                 run.violate("a checkpoint of " + appended + " records is complete, with only " + flushed + " flushed");
             }
         });
-        runFor(chance.between(0, 2_000_000_000));
+        run.pass(chance.between(0, 2_000_000_000));
         if (chance.oneIn(2)) crash("the process is killed", chance.oneIn(2));
     }
 
@@ -137,7 +137,7 @@ final class Faults {
         for (int i = 0; i < 3; i++) {
             crash("it goes down while it recovers", chance.oneIn(2));
             node.restart();
-            runFor(chance.between(0, 30_000_000));
+            run.pass(chance.between(0, 30_000_000));
         }
         crash("it goes down while it recovers", true);
     }
@@ -147,11 +147,11 @@ final class Faults {
         // The log notes a second after the last write how far it is synced: rot before that may pass for a torn tail.
         // On a slow store, requests are answered long after the clients have stopped.
         workload.setOpen(false);
-        runFor(2_000_000_000L);
+        run.pass(2_000_000_000L);
         long answerCount;
         do {
             answerCount = answers.answerCount();
-            runFor(NOTE_NANOS);
+            run.pass(NOTE_NANOS);
         } while (answers.answerCount() > answerCount);
         boolean wasUp = node.isUp();
         crash("a bit rots", chance.oneIn(2));
@@ -173,13 +173,13 @@ final class Faults {
         run.count("the disk is full");
         setFull(true);
         boolean crashes = chance.oneIn(2);
-        runFor(chance.between(100_000_000, 5_000_000_000L));
+        run.pass(chance.between(100_000_000, 5_000_000_000L));
         if (crashes) {
             crash("the process is killed", chance.oneIn(2));
             try {
                 node.start();
                 run.count("recovery on a full disk");
-                runFor(chance.between(100_000_000, 2_000_000_000L));
+                run.pass(chance.between(100_000_000, 2_000_000_000L));
             } catch (DamagedLogException e) {
                 run.violate(e.toString());
             }
@@ -190,9 +190,5 @@ final class Faults {
     private void setFull(boolean isFull) {
         node.disk().setFull(isFull);
         node.store().setFull(isFull);
-    }
-
-    private void runFor(long nanos) {
-        run.runUntil(run.nowNanos() + nanos);
     }
 }

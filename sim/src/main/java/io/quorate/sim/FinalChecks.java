@@ -6,6 +6,7 @@ import io.quorate.core.shard.request.Connection;
 import io.quorate.core.store.RowKey;
 import io.quorate.sim.machine.Leftovers;
 import io.quorate.sim.run.Run;
+import io.quorate.sim.workload.DefaultClient;
 import io.quorate.sim.workload.Exchange;
 import io.quorate.sim.workload.Replies;
 import io.quorate.sim.workload.Workload;
@@ -52,7 +53,7 @@ final class FinalChecks {
             cursor = Replies.value(page.get(0)).orElseThrow();
             Replies.elements(page.get(1)).forEach(key -> scanned.add(Replies.toString(key)));
         } while (!cursor.equals("0"));
-        var listed = Replies.elements(keys).stream().map(Replies::toString).toList();
+        var listed = Replies.texts(keys);
         if (Replies.number(size) != listed.size() || !scanned.equals(listed)) {
             run.violate("DBSIZE says " + Replies.toString(size) + ", KEYS lists " + listed + ", SCAN finds " + scanned);
         }
@@ -88,13 +89,17 @@ final class FinalChecks {
             run.violate("the node is down in the calm");
             return;
         }
-        var asker = new Asker(exchange);
-        Connection connection = shard.connect(asker);
+        List<Reply> replies = new ArrayList<>();
+        DefaultClient client = reply -> {
+            replies.add(reply);
+            exchange.answer(reply);
+        };
+        Connection connection = shard.connect(client);
         connection.select(database);
         shard.receive(connection, exchange.request());
         long deadline = run.nowNanos() + answerNanosMax;
-        while (!asker.isAnswered() && run.nowNanos() < deadline) run.time().step(deadline);
-        if (!asker.isAnswered()) {
+        while (replies.isEmpty() && run.nowNanos() < deadline) run.time().step(deadline);
+        if (replies.isEmpty()) {
             run.violate("no answer in the calm to " + new String(exchange.request()[0], StandardCharsets.UTF_8));
         }
     }

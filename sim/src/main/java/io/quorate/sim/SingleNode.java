@@ -13,14 +13,13 @@ import io.quorate.core.rule.Rules;
 import io.quorate.core.runtime.NodeServices;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.ShardConfig;
-import io.quorate.core.shard.env.Event;
-import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.sim.machine.Life;
 import io.quorate.sim.machine.SimAside;
 import io.quorate.sim.machine.SimClock;
 import io.quorate.sim.machine.SimDisk;
 import io.quorate.sim.machine.SimFiles;
 import io.quorate.sim.machine.SimScripts;
+import io.quorate.sim.machine.SimShardEnv;
 import io.quorate.sim.machine.SimStore;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.Run;
@@ -170,7 +169,16 @@ final class SingleNode {
             throw refused;
         }
         recovered.tornTail().ifPresent(_ -> run.count("torn tail cut"));
-        var env = new SimulatedEnv(life);
+        Life own = life;
+        var env = new SimShardEnv(
+                own,
+                run::nowNanos,
+                clock()::millis,
+                () -> true,
+                chance,
+                new SimAside(own, chance),
+                run.trace(),
+                () -> run.after(0, () -> stopped(own)));
         NodeServices services =
                 new SimScripts(life, env.aside()).services(new SimFiles(), () -> Accounts.OPEN, Rules.ALL);
         List<Command> commands = new ArrayList<>(DataCommands.all(settings.commands()));
@@ -232,50 +240,5 @@ final class SingleNode {
                 run.violate(e.toString());
             }
         });
-    }
-
-    /// The environment of one process's shard.
-    private final class SimulatedEnv implements ShardEnv {
-        private final Life own;
-        private final SimAside aside;
-
-        SimulatedEnv(Life own) {
-            this.own = own;
-            aside = new SimAside(own, chance);
-        }
-
-        @Override
-        public SimAside aside() {
-            return aside;
-        }
-
-        @Override
-        public long monotonicNanos() {
-            return run.nowNanos();
-        }
-
-        @Override
-        public long wallMillis() {
-            return clock().millis();
-        }
-
-        @Override
-        public long random() {
-            return chance.next();
-        }
-
-        @Override
-        public void schedule(long delayNanos, Runnable task) {
-            own.after(delayNanos, task);
-        }
-
-        @Override
-        public void report(Event event) {
-            run.count(event.getClass().getSimpleName());
-            if (event instanceof Event.RequestFailed(String command, Throwable bug)) {
-                throw new IllegalStateException("a bug in '" + command + "': " + bug, bug);
-            }
-            if (event instanceof Event.ShardStopped) run.after(0, () -> stopped(own));
-        }
     }
 }

@@ -103,7 +103,7 @@ final class World {
         long operations = workload.operationCount();
         long lastOperationNanos = end;
         while (run.isClean() && (run.nowNanos() < end || workload.operationCount() < OPERATIONS_MIN)) {
-            run.runUntil(run.nowNanos() + 1_000_000_000);
+            run.pass(1_000_000_000);
             node.restart();
             if (workload.operationCount() > operations) {
                 operations = workload.operationCount();
@@ -131,15 +131,14 @@ final class World {
 
     private void settle() {
         boolean _ = run.await(node::isServing, CALM_NANOS, LOOK_NANOS);
-        run.runUntil(run.nowNanos() + 5_000_000_000L);
+        run.pass(5_000_000_000L);
         if (!node.isServing()) run.violate("the node does not serve " + CALM_NANOS + " ns after the last fault");
         boolean _ = run.await(() -> !isAnyClientWaiting(), LINE_NANOS, LOOK_NANOS);
         if (isAnyClientWaiting()) {
             run.violate("a client waits for an answer " + LINE_NANOS + " ns after the last fault");
         }
         // If replies do not wait for a sync, the last ones depended on writes that could still be lost.
-        run.runUntil(run.nowNanos()
-                + 2 * node.settings().shard().bufferedSyncInterval().toNanos());
+        run.pass(2 * node.settings().shard().bufferedSyncInterval().toNanos());
         workload.settled();
     }
 

@@ -48,7 +48,7 @@ public final class MutationTable {
 
     /// @param isTerminal true if `out` is a terminal
     public MutationTable(Profile profile, boolean isTerminal, PrintWriter out) {
-        this(profile, profile::runWithout, isTerminal, out);
+        this(profile, profile.plan()::runWithout, isTerminal, out);
     }
 
     MutationTable(Profile profile, Mutant mutant, boolean isTerminal, PrintWriter out) {
@@ -62,8 +62,8 @@ public final class MutationTable {
     ///
     /// @return true if every mutation was caught
     public boolean run() throws InterruptedException {
-        var progress = new Progress(out, isTerminal, profile.rules().size(), "mutations");
-        List<Row> rows = Trials.run(profile.rules(), this::row, progress);
+        var progress = new Progress(out, isTerminal, profile.plan().rules().size(), "mutations");
+        List<Row> rows = Trials.run(profile.plan().rules(), this::row, progress);
         progress.close();
         out.printf(Locale.ROOT, "%-66s %6s  %s%n", "mutation", "seeds", "caught by");
         for (Row row : rows) {
@@ -78,7 +78,8 @@ public final class MutationTable {
     }
 
     private Row row(Rule dropped) {
-        Optional<String> unitTest = Optional.ofNullable(profile.unitTested().get(dropped));
+        Optional<String> unitTest =
+                Optional.ofNullable(profile.plan().unitTested().get(dropped));
         if (unitTest.isPresent()) return new Row(dropped, Optional.empty(), unitTest);
         for (long seed = 1; seed <= SEEDS_MAX; seed++) {
             SeedResult result = mutant.run(dropped, seed);

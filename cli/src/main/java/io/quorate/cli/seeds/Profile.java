@@ -1,6 +1,5 @@
 package io.quorate.cli.seeds;
 
-import io.quorate.core.rule.Rule;
 import io.quorate.sim.Simulation;
 import io.quorate.sim.cluster.admin.AdminSimulation;
 import io.quorate.sim.cluster.all.AllSimulation;
@@ -19,10 +18,7 @@ import io.quorate.sim.cluster.tables.TableSimulation;
 import io.quorate.sim.cluster.transactions.TransactionSimulation;
 import io.quorate.sim.cluster.watermark.WatermarkSimulation;
 import io.quorate.sim.run.Plan;
-import io.quorate.sim.run.SeedResult;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /// The simulations that `quorate sim` can run.
 @SuppressWarnings("ImmutableEnumChecker") // lists that nobody changes, and functions without state
@@ -68,29 +64,9 @@ public enum Profile {
         this.plan = plan;
     }
 
-    /// Runs one seed with every rule in force.
-    SeedResult run(long seed) {
-        return plan.run(seed);
-    }
-
-    /// Runs one seed with one rule switched off.
-    SeedResult runWithout(Rule rule, long seed) {
-        return plan.runWithout(rule, seed);
-    }
-
-    /// The rules that this profile tests.
-    public List<Rule> rules() {
-        return plan.rules();
-    }
-
-    /// Events that must happen in some of many seeds.
-    List<String> rareEvents() {
-        return plan.rareEvents();
-    }
-
-    /// The unit tests for rules that no seed can show to be needed.
-    Map<Rule, String> unitTested() {
-        return plan.unitTested();
+    /// The rules that this profile tests, and how it runs a seed.
+    public Plan plan() {
+        return plan;
     }
 
     /// The name on the command line.

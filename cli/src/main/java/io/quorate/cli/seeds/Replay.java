@@ -18,7 +18,8 @@ public final class Replay {
     /// @param without a rule to switch off, to see how a planted bug is caught
     /// @return true if no violation was found
     public static boolean run(Profile profile, long seed, Optional<Rule> without, PrintWriter out) {
-        SeedResult result = without.map(rule -> profile.runWithout(rule, seed)).orElseGet(() -> profile.run(seed));
+        SeedResult result = without.map(rule -> profile.plan().runWithout(rule, seed))
+                .orElseGet(() -> profile.plan().run(seed));
         out.printf(
                 Locale.ROOT,
                 "seed %d: %.1f s simulated, %,d operations, %d faults%n",

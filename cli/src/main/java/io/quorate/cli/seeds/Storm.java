@@ -32,7 +32,7 @@ public final class Storm {
     /// @param firstSeed the first of consecutive seeds; without it, each is drawn at random
     /// @param isTerminal true if `out` is a terminal
     public Storm(Profile profile, int seeds, OptionalLong firstSeed, boolean isTerminal, PrintWriter out) {
-        this(profile, seeds, firstSeed, profile::run, profile.rareEvents(), isTerminal, out);
+        this(profile, seeds, firstSeed, profile.plan()::run, profile.plan().rareEvents(), isTerminal, out);
     }
 
     Storm(

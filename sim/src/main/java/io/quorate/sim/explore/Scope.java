@@ -35,6 +35,17 @@ public record Scope(
         int repeats,
         boolean isWrittenBeforeSynced,
         boolean isCommitTold) {
+    /// The kinds of events whose number a scope bounds.
+    enum Events {
+        TAKEOVERS,
+        CANDIDACIES,
+        WRITES,
+        READS,
+        CRASHES,
+        TICKS,
+        REPEATS
+    }
+
     /// @throws IllegalArgumentException if it has more nodes or takeovers than fit into a state
     public Scope {
         if (nodes < 1 || nodes > 5) throw new IllegalArgumentException("nodes: " + nodes + " (must be 1 to 5)");
@@ -48,82 +59,17 @@ public record Scope(
         return new Scope(nodes, 1, 0, 0, 0, 0, 0, 0, false, false);
     }
 
-    Scope takeovers(int count) {
-        return new Scope(
-                nodes, count, candidacies, writes, reads, crashes, ticks, repeats, isWrittenBeforeSynced, isCommitTold);
-    }
-
-    Scope candidacies(int count) {
-        return new Scope(
-                nodes, takeovers, count, writes, reads, crashes, ticks, repeats, isWrittenBeforeSynced, isCommitTold);
-    }
-
-    Scope writes(int count) {
+    /// This scope with another number of one kind of event.
+    Scope with(Events kind, int count) {
         return new Scope(
                 nodes,
-                takeovers,
-                candidacies,
-                count,
-                reads,
-                crashes,
-                ticks,
-                repeats,
-                isWrittenBeforeSynced,
-                isCommitTold);
-    }
-
-    Scope reads(int count) {
-        return new Scope(
-                nodes,
-                takeovers,
-                candidacies,
-                writes,
-                count,
-                crashes,
-                ticks,
-                repeats,
-                isWrittenBeforeSynced,
-                isCommitTold);
-    }
-
-    Scope crashes(int count) {
-        return new Scope(
-                nodes,
-                takeovers,
-                candidacies,
-                writes,
-                reads,
-                count,
-                ticks,
-                repeats,
-                isWrittenBeforeSynced,
-                isCommitTold);
-    }
-
-    Scope ticks(int count) {
-        return new Scope(
-                nodes,
-                takeovers,
-                candidacies,
-                writes,
-                reads,
-                crashes,
-                count,
-                repeats,
-                isWrittenBeforeSynced,
-                isCommitTold);
-    }
-
-    Scope repeats(int count) {
-        return new Scope(
-                nodes,
-                takeovers,
-                candidacies,
-                writes,
-                reads,
-                crashes,
-                ticks,
-                count,
+                kind == Events.TAKEOVERS ? count : takeovers,
+                kind == Events.CANDIDACIES ? count : candidacies,
+                kind == Events.WRITES ? count : writes,
+                kind == Events.READS ? count : reads,
+                kind == Events.CRASHES ? count : crashes,
+                kind == Events.TICKS ? count : ticks,
+                kind == Events.REPEATS ? count : repeats,
                 isWrittenBeforeSynced,
                 isCommitTold);
     }

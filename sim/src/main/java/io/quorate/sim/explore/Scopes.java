@@ -1,5 +1,12 @@
 package io.quorate.sim.explore;
 
+import static io.quorate.sim.explore.Scope.Events.CANDIDACIES;
+import static io.quorate.sim.explore.Scope.Events.CRASHES;
+import static io.quorate.sim.explore.Scope.Events.READS;
+import static io.quorate.sim.explore.Scope.Events.TAKEOVERS;
+import static io.quorate.sim.explore.Scope.Events.TICKS;
+import static io.quorate.sim.explore.Scope.Events.WRITES;
+
 import io.quorate.core.rule.Rule;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -14,34 +21,40 @@ public final class Scopes {
 
     /// The scopes that every build explores, in seconds.
     public static final List<Scope> SMALL = List.of(
-            THREE.takeovers(2).writes(1).crashes(1),
-            THREE.takeovers(2).writes(1).commitTold(),
-            THREE.takeovers(2).ticks(1).commitTold(),
-            THREE.takeovers(2).writes(1).reads(1),
-            THREE.candidacies(2).writes(1).crashes(1));
+            THREE.with(TAKEOVERS, 2).with(WRITES, 1).with(CRASHES, 1),
+            THREE.with(TAKEOVERS, 2).with(WRITES, 1).commitTold(),
+            THREE.with(TAKEOVERS, 2).with(TICKS, 1).commitTold(),
+            THREE.with(TAKEOVERS, 2).with(WRITES, 1).with(READS, 1),
+            THREE.with(CANDIDACIES, 2).with(WRITES, 1).with(CRASHES, 1));
 
     /// The scopes that the protocol is tested with, in minutes: the small ones and more.
     public static final List<Scope> STANDARD = Stream.concat(
                     SMALL.stream(),
                     Stream.of(
-                            THREE.takeovers(2).writes(2).crashes(1),
-                            THREE.takeovers(2).writes(1).reads(1).crashes(1),
-                            THREE.takeovers(2).writes(1).crashes(1).commitTold(),
-                            THREE.takeovers(2).candidacies(2).crashes(1)))
+                            THREE.with(TAKEOVERS, 2).with(WRITES, 2).with(CRASHES, 1),
+                            THREE.with(TAKEOVERS, 2)
+                                    .with(WRITES, 1)
+                                    .with(READS, 1)
+                                    .with(CRASHES, 1),
+                            THREE.with(TAKEOVERS, 2)
+                                    .with(WRITES, 1)
+                                    .with(CRASHES, 1)
+                                    .commitTold(),
+                            THREE.with(TAKEOVERS, 2).with(CANDIDACIES, 2).with(CRASHES, 1)))
             .toList();
 
     /// More scopes, ordered by the time that they need.
     public static final List<Scope> LARGER = List.of(
-            THREE.takeovers(2).writes(1).ticks(1),
-            THREE.takeovers(2).candidacies(2).writes(1).crashes(1),
-            THREE.takeovers(3).writes(1),
-            THREE.takeovers(2).crashes(1).writtenBeforeSynced(),
-            THREE.takeovers(3).crashes(1),
-            THREE.takeovers(3).writes(2),
-            THREE.takeovers(3).writes(1).crashes(1),
-            THREE.takeovers(2).writes(2).crashes(2),
-            THREE.takeovers(2).writes(2).reads(1).crashes(1),
-            THREE.takeovers(3).writes(2).crashes(1));
+            THREE.with(TAKEOVERS, 2).with(WRITES, 1).with(TICKS, 1),
+            THREE.with(TAKEOVERS, 2).with(CANDIDACIES, 2).with(WRITES, 1).with(CRASHES, 1),
+            THREE.with(TAKEOVERS, 3).with(WRITES, 1),
+            THREE.with(TAKEOVERS, 2).with(CRASHES, 1).writtenBeforeSynced(),
+            THREE.with(TAKEOVERS, 3).with(CRASHES, 1),
+            THREE.with(TAKEOVERS, 3).with(WRITES, 2),
+            THREE.with(TAKEOVERS, 3).with(WRITES, 1).with(CRASHES, 1),
+            THREE.with(TAKEOVERS, 2).with(WRITES, 2).with(CRASHES, 2),
+            THREE.with(TAKEOVERS, 2).with(WRITES, 2).with(READS, 1).with(CRASHES, 1),
+            THREE.with(TAKEOVERS, 3).with(WRITES, 2).with(CRASHES, 1));
 
     /// Rules that no scope here shows to be needed, each with the test that fails without the rule. Figure 8 of
     /// Raft takes four epochs. An epoch that is taken twice needs two epochs, a repeat and two reads. No node asks
@@ -74,21 +87,21 @@ public final class Scopes {
     /// it.
     public static Optional<Scope> whereItShows(Rule rule) {
         return switch (rule) {
-            case TAKEOVER_FENCES -> Optional.of(THREE.takeovers(2));
+            case TAKEOVER_FENCES -> Optional.of(THREE.with(TAKEOVERS, 2));
             case PROMISE_IS_SYNCED, REIGN_ENDS_WITH_PROCESS ->
-                Optional.of(THREE.takeovers(2).crashes(1));
-            case VOTE_IS_GIVEN_ONCE -> Optional.of(THREE.candidacies(2));
-            case VOTE_NAMES_PROCESS -> Optional.of(THREE.candidacies(2).crashes(1));
+                Optional.of(THREE.with(TAKEOVERS, 2).with(CRASHES, 1));
+            case VOTE_IS_GIVEN_ONCE -> Optional.of(THREE.with(CANDIDACIES, 2));
+            case VOTE_NAMES_PROCESS -> Optional.of(THREE.with(CANDIDACIES, 2).with(CRASHES, 1));
             case SERVE_AFTER_OPENING, CONFIRMATION_KNOWS_PROMISES ->
-                Optional.of(THREE.takeovers(2).writes(1).reads(1));
+                Optional.of(THREE.with(TAKEOVERS, 2).with(WRITES, 1).with(READS, 1));
             case CONFIRMATION_STARTS_AFTER_READ, COUNT_MOVES_WITH_PROMISE ->
-                Optional.of(THREE.takeovers(2).writes(1).reads(2));
-            case FENCED_APPEND_IS_REFUSED, DIVERGING_TAIL_IS_CUT -> Optional.of(THREE.takeovers(3));
-            case LATE_APPEND_CUTS_NOTHING -> Optional.of(THREE.writes(2));
-            case CUT_LOWERS_SYNCED -> Optional.of(THREE.takeovers(3).crashes(1));
-            case LONGEST_LOG_IS_BY_EPOCH -> Optional.of(THREE.takeovers(3).writes(1));
+                Optional.of(THREE.with(TAKEOVERS, 2).with(WRITES, 1).with(READS, 2));
+            case FENCED_APPEND_IS_REFUSED, DIVERGING_TAIL_IS_CUT -> Optional.of(THREE.with(TAKEOVERS, 3));
+            case LATE_APPEND_CUTS_NOTHING -> Optional.of(THREE.with(WRITES, 2));
+            case CUT_LOWERS_SYNCED -> Optional.of(THREE.with(TAKEOVERS, 3).with(CRASHES, 1));
+            case LONGEST_LOG_IS_BY_EPOCH -> Optional.of(THREE.with(TAKEOVERS, 3).with(WRITES, 1));
             case COMMITTED_IS_SYNCED ->
-                Optional.of(THREE.takeovers(2).crashes(1).writtenBeforeSynced());
+                Optional.of(THREE.with(TAKEOVERS, 2).with(CRASHES, 1).writtenBeforeSynced());
             default -> Optional.empty();
         };
     }

@@ -23,9 +23,9 @@ public final class WireAudit {
 
     private record Copy(long node, long partition) {}
 
-    private record Direction(long from, long to, int kind) {
-        Direction(NodeId from, NodeId to, int kind) {
-            this(from.value(), to.value(), kind);
+    private record Direction(long from, long to) {
+        Direction(NodeId from, NodeId to) {
+            this(from.value(), to.value());
         }
     }
 
@@ -75,7 +75,7 @@ public final class WireAudit {
     }
 
     private void confirms(WireMessage message, long nowNanos) {
-        var direction = new Direction(message.from(), message.to(), CONFIRMED);
+        var direction = new Direction(message.from(), message.to());
         confirmedNanos.put(direction, nowNanos);
         var answer = (ShardMessage.Confirmed) MessageCodec.decodeBetweenShards(CONFIRMED, message.body());
         if (answer.leaseNanos() > 0) grantedNanos.put(direction, nowNanos);
@@ -127,11 +127,11 @@ public final class WireAudit {
 
     /// The last time that a node has confirmed the reads of another; -1 if it never has.
     public long confirmedNanos(NodeId from, NodeId to) {
-        return confirmedNanos.getOrDefault(new Direction(from, to, CONFIRMED), -1L);
+        return confirmedNanos.getOrDefault(new Direction(from, to), -1L);
     }
 
     /// The last time that a node has granted another a lease; the lowest `long` if it never has.
     public long grantedNanos(NodeId from, NodeId to) {
-        return grantedNanos.getOrDefault(new Direction(from, to, CONFIRMED), Long.MIN_VALUE);
+        return grantedNanos.getOrDefault(new Direction(from, to), Long.MIN_VALUE);
     }
 }

@@ -157,10 +157,6 @@ final class WatchedNode implements MembershipEnv {
         wallOffsetMicros += byMicros;
     }
 
-    boolean isUp() {
-        return membership != null;
-    }
-
     boolean isRunning() {
         return membership != null && !isStopped;
     }

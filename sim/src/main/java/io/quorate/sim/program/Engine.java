@@ -21,6 +21,7 @@ import io.quorate.core.store.Rows;
 import io.quorate.core.store.Scan;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
+import io.quorate.sim.workload.Exchange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -58,14 +59,14 @@ final class Engine {
     Command find(List<String> words) {
         Command named = table.find(words.getFirst().getBytes(ISO_8859_1));
         if (named == null || named.subcommands().isEmpty()) return named;
-        return CommandTable.resolve(named, bytes(words));
+        return CommandTable.resolve(named, Exchange.bytes(words));
     }
 
     /// @param time a hybrid time that no other run on these rows has
     Outcome run(RowVersion version, int database, long time, Place place, List<String> words) {
         Command command = find(words);
         if (command == null) throw new IllegalArgumentException("the model lacks " + words.getFirst());
-        byte[][] arguments = bytes(words);
+        byte[][] arguments = Exchange.bytes(words);
         return run(version, database, time, arguments, alone -> {
             // A command that waits takes effect when it finds data. One that times out has found none at some moment.
             if (place == Place.ALONE && command.is(Command.Flag.BLOCKING)) return command.run(alone);
@@ -94,10 +95,6 @@ final class Engine {
                     + outcome.answer().elements().size() / ELEMENTS_PER_ROW;
             return outcome;
         }
-    }
-
-    static byte[][] bytes(List<String> words) {
-        return words.stream().map(word -> word.getBytes(ISO_8859_1)).toArray(byte[][]::new);
     }
 
     /// No lease ends, and nobody waits.

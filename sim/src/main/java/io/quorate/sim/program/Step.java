@@ -10,6 +10,7 @@ import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.time.HybridTime;
 import io.quorate.sim.program.Engine.Place;
+import io.quorate.sim.workload.Exchange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -187,7 +188,7 @@ final class Step {
             fence.check(execution.transaction(), database);
             return Reply.OK;
         };
-        if (engine.run(rows, database, time(), Engine.bytes(words), check)
+        if (engine.run(rows, database, time(), Exchange.bytes(words), check)
                 .answer()
                 .isError()) return true;
         return given != null

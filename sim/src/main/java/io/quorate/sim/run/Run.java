@@ -65,6 +65,11 @@ public final class Run {
         while (isClean() && time.step(nanos)) {}
     }
 
+    /// Lets time pass, up to the first violation.
+    public void pass(long nanos) {
+        runUntil(nowNanos() + nanos);
+    }
+
     /// Lets time pass until a condition holds.
     ///
     /// @param nanosMax longest time to wait

@@ -1,11 +1,11 @@
 package io.quorate.sim.workload;
 
 import io.quorate.core.command.Reply;
-import io.quorate.verify.history.History;
-import io.quorate.verify.history.Invocation;
 import io.quorate.verify.model.Register;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Transactions that delete several registers, or all keys, at once.
 final class Deletions {
@@ -53,31 +53,19 @@ final class Deletions {
 
     /// Deletes several registers in one transaction, which first asks for each whether it exists.
     private List<Exchange> deleteAtOnce(int client, List<String> keys, Exchange deletion) {
-        History<Register.Operation, Register.Result> history = registers.history();
         List<Exchange> exchanges = new ArrayList<>();
         exchanges.add(requests.plain("MULTI"));
-        List<Invocation<Register.Operation>> deletes = new ArrayList<>();
+        List<Exchange> ends = new ArrayList<>();
         for (String key : keys) {
+            int place = ends.size();
+            Function<Reply, Register.@Nullable Result> result = reply -> reply instanceof Reply.Array(List<Reply> all)
+                    ? new Register.Changed(Replies.number(all.get(place)) == 1)
+                    : null;
             exchanges.add(requests.plain("EXISTS", key));
-            deletes.add(history.invoke(client, key, new Register.Delete()));
+            ends.add(Requests.judged(registers.history(), client, key, new Register.Delete(), result, "EXEC"));
         }
         exchanges.add(deletion);
-        exchanges.add(new Exchange(
-                Exchange.request("EXEC"),
-                reply -> {
-                    for (int i = 0; i < deletes.size(); i++) {
-                        if (Replies.isUncertain(reply)) {
-                            history.unknown(deletes.get(i));
-                        } else if (reply instanceof Reply.Array(List<Reply> elements)) {
-                            boolean existed = Replies.number(elements.get(i)) == 1;
-                            history.complete(deletes.get(i), new Register.Changed(existed));
-                        } else {
-                            history.fail(deletes.get(i));
-                        }
-                    }
-                },
-                () -> deletes.forEach(history::unknown),
-                () -> deletes.forEach(history::retract)));
+        exchanges.add(Exchange.together(ends));
         return exchanges;
     }
 }

@@ -4,6 +4,7 @@ import io.quorate.core.command.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// A request, and the receivers of its outcome.
 ///
@@ -47,5 +48,19 @@ public record Exchange(byte[][] request, Consumer<Reply> onReply, Runnable onLos
         byte[][] request = new byte[words.length][];
         for (int i = 0; i < words.length; i++) request[i] = words[i].getBytes(StandardCharsets.UTF_8);
         return request;
+    }
+
+    /// As [#request], with one byte for each character, so that a word may be part of a reply's text.
+    public static byte[][] bytes(List<String> words) {
+        return words.stream()
+                .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
+                .toArray(byte[][]::new);
+    }
+
+    /// The words of a line with blanks between them; `~` stands for a blank within a word.
+    public static List<String> words(String line) {
+        return Stream.of(line.split(" ", -1))
+                .map(word -> word.replace('~', ' '))
+                .toList();
     }
 }

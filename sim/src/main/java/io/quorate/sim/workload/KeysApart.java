@@ -2,11 +2,13 @@ package io.quorate.sim.workload;
 
 import io.quorate.core.command.Reply;
 import io.quorate.sim.run.Chance;
-import io.quorate.verify.history.History;
-import io.quorate.verify.history.Invocation;
 import io.quorate.verify.model.Register;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Commands over registers in several partitions of a cluster: each register stays linearizable on its own.
 final class KeysApart {
@@ -43,35 +45,27 @@ final class KeysApart {
                 (_, _) -> new Register.Done());
     }
 
-    /// Gives the result for one of the keys.
-    @FunctionalInterface
-    private interface Answer {
-        Register.Result of(Reply reply, int place);
-    }
-
     /// A command over several keys; if it is interrupted, the outcome is unknown for each key.
+    ///
+    /// @param answer gives the result for the key at a place
     private Exchange recorded(
-            int client, List<String> keys, Register.Operation operation, String command, Answer answer) {
-        History<Register.Operation, Register.Result> history = registers.history();
-        List<Invocation<Register.Operation>> each = new ArrayList<>();
-        for (String key : keys) each.add(history.invoke(client, key, operation));
+            int client,
+            List<String> keys,
+            Register.Operation operation,
+            String command,
+            BiFunction<Reply, Integer, Register.Result> answer) {
         List<String> words = new ArrayList<>(keys);
         words.addFirst(command);
-        return new Exchange(
-                Exchange.request(words.toArray(String[]::new)),
-                reply -> {
-                    if (Replies.isComplaint(reply))
-                        requests.violate(words + " was answered " + Replies.toString(reply));
-                    if (Replies.isUncertain(reply)) {
-                        requests.count("a command over several partitions is uncertain");
-                        each.forEach(history::unknown);
-                    } else if (reply instanceof Reply.Error) {
-                        each.forEach(history::fail);
-                    } else {
-                        for (int i = 0; i < each.size(); i++) history.complete(each.get(i), answer.of(reply, i));
-                    }
-                },
-                () -> each.forEach(history::unknown),
-                () -> each.forEach(history::retract));
+        Consumer<Reply> check = reply -> {
+            if (Replies.isComplaint(reply)) requests.violate(words + " was answered " + Replies.toString(reply));
+            if (Replies.isUncertain(reply)) requests.count("a command over several partitions is uncertain");
+        };
+        List<Exchange> all = new ArrayList<>(List.of(Exchange.of(check, words.toArray(String[]::new))));
+        for (String key : keys) {
+            Function<Reply, Register.@Nullable Result> result =
+                    reply -> reply instanceof Reply.Error ? null : answer.apply(reply, keys.indexOf(key));
+            all.add(Requests.judged(registers.history(), client, key, operation, result));
+        }
+        return Exchange.together(all);
     }
 }

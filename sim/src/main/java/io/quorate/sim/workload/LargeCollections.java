@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A collection of each type, and a string that grows. Most have more elements than fit into a head row. They are
 /// replaced, deleted, moved and changed, so the elements of some deleted collection are being swept nearly all the
@@ -188,27 +189,10 @@ final class LargeCollections {
     ///
     /// @param deletion the end of a transaction
     Exchange deletedWith(int client, Exchange deletion) {
-        List<Invocation<NamedElements.Operation>> deletions = Stream.of(CollectionKind.values())
-                .map(kind -> history.invoke(client, kind.key(), new NamedElements.Replace(new Contents(List.of()))))
-                .toList();
-        return new Exchange(
-                deletion.request(),
-                reply -> {
-                    deletion.answer(reply);
-                    for (Invocation<NamedElements.Operation> each : deletions) {
-                        if (Replies.isUncertain(reply)) history.unknown(each);
-                        else if (reply instanceof Reply.Array) history.complete(each, new NamedElements.Done());
-                        else history.fail(each);
-                    }
-                },
-                () -> {
-                    deletion.lose();
-                    deletions.forEach(history::unknown);
-                },
-                () -> {
-                    deletion.takeBack();
-                    deletions.forEach(history::retract);
-                });
+        List<Exchange> all = new ArrayList<>(List.of(deletion));
+        for (CollectionKind kind : CollectionKind.values())
+            all.add(replacing(client, kind, new Contents(List.of()), reply -> !(reply instanceof Reply.Array)));
+        return Exchange.together(all);
     }
 
     // ---- Replacements ----
@@ -303,18 +287,9 @@ final class LargeCollections {
     /// @param isNothingDone tells whether a reply without an error means that nothing has changed
     private Exchange replacing(
             int client, CollectionKind kind, Contents next, Predicate<Reply> isNothingDone, String... words) {
-        Invocation<NamedElements.Operation> invocation =
-                history.invoke(client, kind.key(), new NamedElements.Replace(next));
-        return new Exchange(
-                Exchange.request(words),
-                reply -> {
-                    boolean isUnchanged = isNothingDone.test(reply) || Replies.isRefusal(reply);
-                    if (Replies.isUncertain(reply)) history.unknown(invocation);
-                    else if (isUnchanged) history.fail(invocation);
-                    else history.complete(invocation, new NamedElements.Done());
-                },
-                () -> history.unknown(invocation),
-                () -> history.retract(invocation));
+        Function<Reply, NamedElements.@Nullable Result> result =
+                reply -> isNothingDone.test(reply) || Replies.isRefusal(reply) ? null : new NamedElements.Done();
+        return Requests.judged(history, client, kind.key(), new NamedElements.Replace(next), result, words);
     }
 
     private Contents next(CollectionKind kind) {

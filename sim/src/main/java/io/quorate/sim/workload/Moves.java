@@ -2,10 +2,10 @@ package io.quorate.sim.workload;
 
 import io.quorate.core.command.Reply;
 import io.quorate.sim.run.Chance;
-import io.quorate.verify.history.History;
-import io.quorate.verify.history.Invocation;
 import io.quorate.verify.model.Register;
 import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Clients that write a key of their own and then move or copy it to a register, which writes the register.
 final class Moves {
@@ -35,31 +35,22 @@ final class Moves {
         Exchange first = Exchange.of(reply -> told.isWritten = reply instanceof Reply.Simple, "SET", source, value);
         boolean renames = chance.oneIn(2);
         boolean replaces = chance.oneIn(2);
-        History<Register.Operation, Register.Result> history = registers.history();
-        Invocation<Register.Operation> invocation =
-                history.invoke(client, key, replaces ? new Register.Write(value) : new Register.SetIfAbsent(value));
+        Register.Operation write = replaces ? new Register.Write(value) : new Register.SetIfAbsent(value);
         String[] words = renames
                 ? new String[] {replaces ? "RENAME" : "RENAMENX", source, key}
                 : replaces ? new String[] {"COPY", source, key, "REPLACE"} : new String[] {"COPY", source, key};
-        Exchange second = new Exchange(
-                Exchange.request(words),
-                reply -> {
-                    if (Replies.isUncertain(reply)) {
-                        history.unknown(invocation);
-                    } else if (isRefused(told, reply)) {
-                        if (told.isWritten && !hasFlushes && Replies.isComplaint(reply)) {
-                            requests.violate(String.join(" ", words) + " was answered " + Replies.toString(reply));
-                        }
-                        history.fail(invocation);
-                    } else if (replaces) {
-                        if (isNothingDone(reply)) requests.violate("COPY does not find its source " + source);
-                        history.complete(invocation, new Register.Done());
-                    } else {
-                        history.complete(invocation, new Register.Changed(Replies.number(reply) == 1));
-                    }
-                },
-                () -> history.unknown(invocation),
-                () -> history.retract(invocation));
+        Function<Reply, Register.@Nullable Result> result = reply -> {
+            if (isRefused(told, reply)) {
+                if (told.isWritten && !hasFlushes && Replies.isComplaint(reply)) {
+                    requests.violate(String.join(" ", words) + " was answered " + Replies.toString(reply));
+                }
+                return null;
+            }
+            if (!replaces) return new Register.Changed(Replies.number(reply) == 1);
+            if (isNothingDone(reply)) requests.violate("COPY does not find its source " + source);
+            return new Register.Done();
+        };
+        Exchange second = Requests.judged(registers.history(), client, key, write, result, words);
         return List.of(first, second, requests.plain("DEL", source));
     }
 

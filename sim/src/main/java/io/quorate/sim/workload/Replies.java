@@ -17,16 +17,8 @@ public final class Replies {
             case Reply.Int(long value) -> ":" + value;
             case Reply.Bulk bulk -> text(bulk);
             case Reply.Null _, Reply.NullArray _ -> "nil";
-            case Reply.Array(List<Reply> elements) ->
-                elements.stream().map(Replies::toString).toList().toString();
-            case Reply.Pairs(List<Reply> elements) ->
-                elements.stream().map(Replies::toString).toList().toString();
-            case Reply.Couples(List<Reply> elements) ->
-                elements.stream().map(Replies::toString).toList().toString();
-            case Reply.ByKey(List<Reply> elements) ->
-                elements.stream().map(Replies::toString).toList().toString();
-            case Reply.Members(List<Reply> elements) ->
-                elements.stream().map(Replies::toString).toList().toString();
+            case Reply.Array _, Reply.Pairs _, Reply.Couples _, Reply.ByKey _, Reply.Members _ ->
+                texts(reply).toString();
             case Reply.Real(double value) -> Double.toString(value);
             case Reply.Decimal(String text) -> text;
             default -> reply.getClass().getSimpleName();
@@ -64,6 +56,22 @@ public final class Replies {
         };
     }
 
+    /// The [#elements] as lines.
+    public static List<String> texts(Reply reply) {
+        return elements(reply).stream().map(Replies::toString).toList();
+    }
+
+    /// The text of a message to a subscriber.
+    public static String message(Reply push) {
+        byte[] payload =
+                push instanceof Reply.Shared shared ? shared.encoded(Replies::payloadOf) : payloadOf((Reply.Push) push);
+        return new String(payload, StandardCharsets.UTF_8);
+    }
+
+    private static byte[] payloadOf(Reply.Push push) {
+        return toString(push.elements().getLast()).getBytes(StandardCharsets.UTF_8);
+    }
+
     /// True if the request has certainly not been executed.
     static boolean isRefusal(Reply reply) {
         return reply instanceof Reply.Error(String text) && !text.startsWith("UNCERTAIN");
@@ -80,7 +88,7 @@ public final class Replies {
     }
 
     /// True if the outcome of the request is unknown.
-    static boolean isUncertain(Reply reply) {
+    public static boolean isUncertain(Reply reply) {
         return reply instanceof Reply.Error(String text) && text.startsWith("UNCERTAIN");
     }
 

@@ -57,18 +57,36 @@ final class Requests {
     /// @param result converts a reply without an error
     <O, R> Exchange recorded(
             History<O, R> history, int client, String key, O operation, Function<Reply, R> result, String... words) {
+        Consumer<Reply> check = reply -> {
+            if (!(reply instanceof Reply.Error(String text))) return;
+            if (Replies.isUncertain(reply)) trace.count("write answered as uncertain");
+            if (text.startsWith("MISCONF")) trace.count("write refused by a full disk");
+            if (Replies.isComplaint(reply)) violate(String.join(" ", words) + " was answered -" + text);
+        };
+        Function<Reply, @Nullable R> judge = reply -> reply instanceof Reply.Error ? null : result.apply(reply);
+        return Exchange.together(List.of(Exchange.of(check, words), judged(history, client, key, operation, judge)));
+    }
+
+    /// A request that is recorded as an operation of a history, and whose caller judges its errors.
+    ///
+    /// @param result converts a reply that is not uncertain; gives null if the operation has not taken effect
+    /// @param words the request; none if the exchange follows another one in [Exchange#together]
+    static <O, R> Exchange judged(
+            History<O, R> history,
+            int client,
+            String key,
+            O operation,
+            Function<Reply, @Nullable R> result,
+            String... words) {
         Invocation<O> invocation = history.invoke(client, key, operation);
         Consumer<Reply> onReply = reply -> {
             if (Replies.isUncertain(reply)) {
-                trace.count("write answered as uncertain");
                 history.unknown(invocation);
-            } else if (reply instanceof Reply.Error(String text)) {
-                if (text.startsWith("MISCONF")) trace.count("write refused by a full disk");
-                if (Replies.isComplaint(reply)) violate(String.join(" ", words) + " was answered -" + text);
-                history.fail(invocation);
-            } else {
-                history.complete(invocation, result.apply(reply));
+                return;
             }
+            R found = result.apply(reply);
+            if (found == null) history.fail(invocation);
+            else history.complete(invocation, found);
         };
         return new Exchange(
                 Exchange.request(words), onReply, () -> history.unknown(invocation), () -> history.retract(invocation));

@@ -1,11 +1,11 @@
 package io.quorate.sim.workload;
 
 import io.quorate.core.command.Reply;
-import io.quorate.verify.history.History;
-import io.quorate.verify.history.Invocation;
 import io.quorate.verify.model.Register;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Clients that watch a register, read it before and after, and then write it unless another client has written it
 /// since.
@@ -73,26 +73,13 @@ final class WatchedWrites {
         Register.Operation write = expected.isPresent()
                 ? new Register.CompareAndSet(expected.get(), value)
                 : new Register.SetIfAbsent(value);
-        History<Register.Operation, Register.Result> history = registers.history();
-        Invocation<Register.Operation> invocation = history.invoke(client, key, write);
-        return List.of(
-                requests.plain("MULTI"),
-                requests.plain("SET", key, value),
-                new Exchange(
-                        Exchange.request("EXEC"),
-                        reply -> {
-                            if (reply instanceof Reply.NullArray) requests.count("a watched key changed");
-                            if (Replies.isUncertain(reply)) {
-                                history.unknown(invocation);
-                            } else if (reply instanceof Reply.Array) {
-                                history.complete(invocation, new Register.Changed(true));
-                            } else if (reply instanceof Reply.NullArray && stood && isBrokenByChangesOnly) {
-                                history.complete(invocation, new Register.Changed(false));
-                            } else {
-                                history.fail(invocation);
-                            }
-                        },
-                        () -> history.unknown(invocation),
-                        () -> history.retract(invocation)));
+        Function<Reply, Register.@Nullable Result> result = reply -> {
+            if (reply instanceof Reply.Array) return new Register.Changed(true);
+            if (!(reply instanceof Reply.NullArray)) return null;
+            requests.count("a watched key changed");
+            return stood && isBrokenByChangesOnly ? new Register.Changed(false) : null;
+        };
+        Exchange end = Requests.judged(registers.history(), client, key, write, result, "EXEC");
+        return List.of(requests.plain("MULTI"), requests.plain("SET", key, value), end);
     }
 }

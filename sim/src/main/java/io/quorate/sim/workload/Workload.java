@@ -92,13 +92,9 @@ public final class Workload {
         keysApart = new KeysApart(chance, requests, registers);
     }
 
-    /// A workload whose keys lie in one slot of a cluster, without requests about all keys.
-    public static Workload ofOneSlot(Chance chance, Trace trace, VirtualTime time) {
-        return new Workload(chance, trace, time, false, null);
-    }
-
-    /// A workload whose keys lie in all slots of a cluster: for [#nextOverSlots].
-    public static Workload ofAllSlots(Chance chance, Trace trace, VirtualTime time) {
+    /// A workload whose keys lie in one slot of a cluster, without requests about all keys; or in all slots, for
+    /// [#nextOverSlots].
+    public static Workload ofCluster(Chance chance, Trace trace, VirtualTime time) {
         return new Workload(chance, trace, time, false, null);
     }
 

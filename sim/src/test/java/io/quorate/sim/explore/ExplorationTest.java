@@ -1,5 +1,6 @@
 package io.quorate.sim.explore;
 
+import static io.quorate.sim.explore.Scope.Events.TAKEOVERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.rule.Rule;
@@ -71,7 +72,7 @@ class ExplorationTest {
     @Test
     @Tag("slow")
     void theSameScopeTwiceIsTheSameExploration() {
-        Scope scope = Scope.of(3).takeovers(2);
+        Scope scope = Scope.of(3).with(TAKEOVERS, 2);
         assertThat(Exploration.run(scope, Rules.ALL, (_, _) -> true))
                 .isEqualTo(Exploration.run(scope, Rules.ALL, (_, _) -> true));
     }

@@ -19,11 +19,12 @@ import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.Plan;
-import io.quorate.sim.run.SeedResult;
 import java.util.List;
 
 /// Runs seeds of whole nodes under faults, with few clients and careless operators.
 public final class AdminSimulation {
+    private static final long STORM_NANOS_MIN = 30_000_000_000L;
+
     private static final List<String> RARE_EVENTS = List.of(
             Arrivals.REFUSED,
             Diagnostics.DISCARD_LISTED,
@@ -37,15 +38,12 @@ public final class AdminSimulation {
             TableChanges.REFUSED,
             UserLimits.REFUSED);
 
-    public static final Plan PLAN = new Plan(List.of(Rule.LIBRARIES_CHANGE_IN_TURN), RARE_EVENTS, AdminSimulation::run);
-
-    private static final long STORM_NANOS_MIN = 30_000_000_000L;
+    public static final Plan PLAN = new Plan(
+            List.of(Rule.LIBRARIES_CHANGE_IN_TURN),
+            RARE_EVENTS,
+            ClusterRun.runner(AdminSimulation::cluster, STORM_NANOS_MIN));
 
     private AdminSimulation() {}
-
-    private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<NodeProcess>(seed, rules, AdminSimulation::cluster).run(STORM_NANOS_MIN, 0);
-    }
 
     private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
         Chance chance = run.chance().split();

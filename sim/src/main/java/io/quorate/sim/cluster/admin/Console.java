@@ -40,6 +40,7 @@ public final class Console implements ClusterWorkload {
     public Console(ClusterRun<NodeProcess> run) {
         this.run = run;
         chance = run.chance().split();
+        run.countOperations(() -> count);
     }
 
     /// Acts again and again while the storm lasts, each time at any node that lets clients in.
@@ -102,16 +103,11 @@ public final class Console implements ClusterWorkload {
     void awaitAnswers() {
         BooleanSupplier isIdle =
                 () -> open.values().stream().allMatch(process -> process.life().hasEnded());
-        if (!run.await(isIdle, PATIENCE_NANOS)) run.violate("a request of an operator is not answered");
+        run.expect(isIdle, "a request of an operator is not answered");
     }
 
     @Override
     public void begin() {}
-
-    @Override
-    public long operationCount() {
-        return count;
-    }
 
     @Override
     public void check() {

@@ -64,6 +64,7 @@ public final class Diagnostics implements ClusterWorkload {
         this.console = console;
         chance = run.chance().split();
         callers = new Callers(run);
+        run.countOperations(callers::count);
     }
 
     @Override
@@ -77,7 +78,7 @@ public final class Diagnostics implements ClusterWorkload {
             for (int i = 0; i < 2; i++) callers.repeat(2 * WRITE_NANOS_MAX, this::overwrite);
             // Replicas then compare their rows most of the time, and are asked to close a time just after their start.
             if (chance.oneIn(2))
-                callers.repeat(WRITE_NANOS_MAX, client -> callers.ask(client, _ -> {}, "WATERMARK", LEADERLESS));
+                callers.repeat(WRITE_NANOS_MAX, client -> callers.ask(client, "WATERMARK " + LEADERLESS, _ -> {}));
         });
         console.repeat(SURVEY_NANOS_MAX, process -> {
             String table = chance.oneOf(FAST);
@@ -100,7 +101,7 @@ public final class Diagnostics implements ClusterWorkload {
         };
         boolean isString = chance.oneIn(2);
         sent.put(key, isString ? LostWrite.Effect.SET : LostWrite.Effect.CHANGED);
-        callers.ask(client, then, isString ? "SET" : "RPUSH", key, isString ? key : LONG_ELEMENT);
+        callers.ask(client, (isString ? "SET" : "RPUSH") + " " + key + " " + (isString ? key : LONG_ELEMENT), then);
     }
 
     private void setAndDelete(NodeClient client, String table) {
@@ -108,23 +109,21 @@ public final class Diagnostics implements ClusterWorkload {
         deleted.add(key);
         callers.ask(
                 client,
+                "SET " + key + " " + key,
                 _ -> run.after(0, () -> {
-                    if (run.isOpen() && !client.isWaiting()) callers.ask(client, _ -> {}, "DEL", key);
-                }),
-                "SET",
-                key,
-                key);
+                    if (run.isOpen() && !client.isWaiting()) callers.ask(client, "DEL " + key, _ -> {});
+                }));
     }
 
     private void overwrite(NodeClient client) {
         if (chance.oneIn(30)) {
             String quorum = chance.oneOf(List.of("r=1", "r=2", "w=1", "w=2"));
-            callers.ask(client, _ -> {}, "TABLE", "ALTER", LEADERLESS, quorum);
+            callers.ask(client, "TABLE ALTER " + LEADERLESS + " " + quorum, _ -> {});
             return;
         }
         String value = "v" + values.size();
         values.add(value);
-        callers.ask(client, _ -> {}, "SET", KEY, value);
+        callers.ask(client, "SET " + KEY + " " + value, _ -> {});
     }
 
     private void askLosses(NodeProcess process, String table) {
@@ -186,11 +185,6 @@ public final class Diagnostics implements ClusterWorkload {
 
     private static String text(byte[] bytes) {
         return new String(bytes, StandardCharsets.ISO_8859_1);
-    }
-
-    @Override
-    public long operationCount() {
-        return callers.count();
     }
 
     @Override

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /// Requests and replies around the tiny limits of [#ROUTE], sent to any node. Checked:
 ///
@@ -84,12 +83,10 @@ final class LargeRequests implements ClusterWorkload {
         SetHistory.Edit edit = keys.add();
         String value = "v".repeat(1 + chance.below(MESSAGE_BYTES_MAX * 4 / 3));
         values.put(edit.member(), value);
-        call(
-                reply -> {
-                    if (Callers.isError(reply, "ERR nothing was done: the request takes")) run.count(TOO_LONG);
-                    edit.outcome().accept(reply);
-                },
-                "SET " + edit.member() + " " + value);
+        call("SET " + edit.member() + " " + value, reply -> {
+            if (Callers.isError(reply, "ERR nothing was done: the request takes")) run.count(TOO_LONG);
+            edit.outcome().accept(reply);
+        });
     }
 
     /// Answers pile up at the leaders, which then take no more requests, and get them again.
@@ -98,41 +95,29 @@ final class LargeRequests implements ClusterWorkload {
                 keys.present(),
                 Comparator.comparingInt(each -> values.getOrDefault(each, "").length()));
         NodeId unheard = run.fleet().any(chance);
-        Runnable release = run.fleet()
-                .network()
-                .hold(message -> message.protocol() == WireMessage.Protocol.ROUTE && unheard.equals(message.from()));
-        run.after(UNHEARD_NANOS, release);
+        run.hold(
+                UNHEARD_NANOS,
+                message -> message.protocol() == WireMessage.Protocol.ROUTE && unheard.equals(message.from()));
+
         for (int i = 0; i < PILE_COUNT; i++) run.after(i * UNHEARD_NANOS / 2 / PILE_COUNT, () -> read(key));
     }
 
     private void read(String key) {
-        call(
-                reply -> {
-                    if (!(reply instanceof Reply.Error)
-                            && !Replies.toString(reply).equals(values.get(key))) {
-                        run.violate(key + " is " + Replies.toString(reply));
-                    }
-                },
-                "GET " + key);
+        call("GET " + key, reply -> {
+            if (!(reply instanceof Reply.Error) && !Replies.toString(reply).equals(values.get(key))) {
+                run.violate(key + " is " + Replies.toString(reply));
+            }
+        });
     }
 
     private void unwatch() {
-        call(
-                reply -> {
-                    if (reply.equals(Reply.NULL_ARRAY)) run.violate("a transaction is aborted after UNWATCH");
-                },
-                "WATCH watched",
-                "INCR watched",
-                "UNWATCH",
-                "MULTI",
-                "INCR watched",
-                "EXEC");
+        call("WATCH watched; INCR watched; UNWATCH; MULTI; INCR watched; EXEC", reply -> {
+            if (reply.equals(Reply.NULL_ARRAY)) run.violate("a transaction is aborted after UNWATCH");
+        });
     }
 
-    private void call(Consumer<Reply> then, String... lines) {
-        List<String[]> requests =
-                Stream.of(lines).map(line -> line.split(" ", -1)).toList();
-        boolean _ = callers.newClient().askAll("", TIMEOUT_NANOS, reply -> reply.ifPresent(then), requests);
+    private void call(String lines, Consumer<Reply> then) {
+        boolean _ = callers.newClient().ask("", TIMEOUT_NANOS, lines, reply -> reply.ifPresent(then));
     }
 
     @Override

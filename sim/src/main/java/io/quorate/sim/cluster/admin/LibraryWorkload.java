@@ -33,6 +33,7 @@ public final class LibraryWorkload implements ClusterWorkload {
         chance = run.chance().split();
         callers = new Callers(run);
         history = new SetHistory("library", run::violate);
+        run.countOperations(callers::count);
     }
 
     @Override
@@ -52,13 +53,8 @@ public final class LibraryWorkload implements ClusterWorkload {
             if (Callers.isError(reply, "ERR")) run.violate("a change of " + name + ": " + Replies.toString(reply));
             edit.outcome().accept(reply);
         };
-        if (edit.isAddition()) callers.ask(client, then, "FUNCTION", "LOAD", source(name));
-        else callers.ask(client, then, "FUNCTION", "DELETE", name);
-    }
-
-    @Override
-    public long operationCount() {
-        return callers.count();
+        if (edit.isAddition()) callers.askWords(client, List.of("FUNCTION", "LOAD", source(name)), then);
+        else callers.ask(client, "FUNCTION DELETE " + name, then);
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.quorate.core.control.metadata.Member;
 import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.admin.MemberRequests;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.harness.SimNode;
@@ -49,7 +48,6 @@ final class MemberChanges implements ClusterWorkload {
     private final NodeCluster cluster;
     private final Console console;
     private final Chance chance;
-    private final ControlPlaneView<NodeProcess> view;
     private final List<NodeId> founders;
 
     /// All nodes that ever ran, and one that never did.
@@ -65,7 +63,6 @@ final class MemberChanges implements ClusterWorkload {
         this.cluster = cluster;
         this.console = console;
         chance = run.chance().split();
-        view = new ControlPlaneView<>(run.fleet());
         founders = run.fleet().ids();
         named = new ArrayList<>(founders);
         named.add(new NodeId(Integer.MAX_VALUE));
@@ -110,7 +107,7 @@ final class MemberChanges implements ClusterWorkload {
     }
 
     private void lose(NodeId node) {
-        if (lost.isPresent() || !view.newest().members().isPresent(node)) return;
+        if (lost.isPresent() || !run.metadata().members().isPresent(node)) return;
         lost = Optional.of(node);
         gone.add(node);
         run.fleet().find(node).ifPresent(SimNode::kill);
@@ -146,7 +143,7 @@ final class MemberChanges implements ClusterWorkload {
 
     /// Checks the states, and stops removed nodes as production does. In the calm the lost node is given up.
     private void look() {
-        for (Member member : view.newest().members().byId().values()) {
+        for (Member member : run.metadata().members().byId().values()) {
             boolean isAdded = member.is(Member.State.MEMBER) && !founders.contains(member.id());
             boolean isRemoved = member.is(Member.State.LEAVING) || member.is(Member.State.REMOVED);
             Tally tally = tally(isAdded ? additions : removals, member.id());
@@ -168,7 +165,7 @@ final class MemberChanges implements ClusterWorkload {
 
     @Override
     public void check() {
-        for (Member member : view.newest().members().byId().values()) {
+        for (Member member : run.metadata().members().byId().values()) {
             Tally addition = tally(additions, member.id());
             Tally removal = tally(removals, member.id());
             boolean isUndone = addition.hasBegun && removal.unrefusedCount == 0 && !member.is(Member.State.MEMBER)

@@ -6,7 +6,6 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.node.Node;
 import io.quorate.core.node.host.HostedReplica;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.NodeProcess;
@@ -41,7 +40,7 @@ public final class Readiness implements ClusterWorkload {
 
     @Override
     public void begin() {
-        Metadata newest = new ControlPlaneView<>(run.fleet()).newest();
+        Metadata newest = run.metadata();
         Map<PartitionId, Long> committed = new TreeMap<>();
         newest.placements()
                 .forEach((id, _) -> committed.put(id, run.oracle(id.code()).committedCount()));

@@ -17,7 +17,6 @@ import io.quorate.core.table.Table;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.core.table.TableName;
 import io.quorate.core.table.Zones;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.Callers;
@@ -69,7 +68,7 @@ public final class TableChanges implements ClusterWorkload {
     public void begin() {
         console.repeat(THINK_NANOS_MAX, this::act);
         callers.repeat(THINK_NANOS_MAX, client -> {
-            if (!isTaken) callers.ask(client, reply -> isTaken = reply.equals(Reply.OK), "SET", TAKEN + ":key", "v");
+            if (!isTaken) callers.ask(client, "SET " + TAKEN + ":key v", reply -> isTaken = reply.equals(Reply.OK));
         });
     }
 
@@ -147,7 +146,7 @@ public final class TableChanges implements ClusterWorkload {
 
     @Override
     public void check() {
-        Tables tables = new ControlPlaneView<>(run.fleet()).newest().tables();
+        Tables tables = run.metadata().tables();
         if (tables.find(TAKEN).isPresent()) run.violate("table " + TAKEN + " is open over a key of default");
         for (String name : NAMES) {
             Optional<Table> table = tables.find(name).map(TableEntry::table);

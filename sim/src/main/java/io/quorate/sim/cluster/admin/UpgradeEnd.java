@@ -2,7 +2,6 @@ package io.quorate.sim.cluster.admin;
 
 import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.node.admin.MemberRequests;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.NodeProcess;
@@ -25,10 +24,9 @@ final class UpgradeEnd implements ClusterWorkload {
 
     @Override
     public void check() {
-        var view = new ControlPlaneView<>(run.fleet());
-        if (view.newest().isOutdated()) run.violate("the cluster is still outdated");
-        if (view.newest().isCurrent()) return;
-        run.runUntil(run.nowNanos() + NOTICE_NANOS);
+        if (run.metadata().isOutdated()) run.violate("the cluster is still outdated");
+        if (run.metadata().isCurrent()) return;
+        run.pass(NOTICE_NANOS);
         for (NodeProcess process : run.fleet().processes().limit(2).toList()) {
             console.<MemberRequests.Outcome>ask(
                     process,
@@ -39,6 +37,6 @@ final class UpgradeEnd implements ClusterWorkload {
                     });
             console.awaitAnswers();
         }
-        if (!view.newest().isCurrent()) run.violate("the upgrade is not finished");
+        if (!run.metadata().isCurrent()) run.violate("the upgrade is not finished");
     }
 }

@@ -45,6 +45,7 @@ public final class UserWorkload implements ClusterWorkload {
         callers = new Callers(run);
         history = new SetHistory(PREFIX, run::violate);
         run.onStart(process -> process.shards().forEach(this::started));
+        run.countOperations(callers::count);
     }
 
     private void started(SimShard shard) {
@@ -110,23 +111,13 @@ public final class UserWorkload implements ClusterWorkload {
     private void writeForeignKey(NodeClient client) {
         if (history.present().isEmpty()) return;
         client.logIn(new User(chance.oneOf(history.present())));
-        callers.ask(
-                client,
-                reply -> {
-                    if (isDenied(reply)) run.count(DENIED);
-                },
-                "SET",
-                "foreign",
-                "v");
+        callers.ask(client, "SET foreign v", reply -> {
+            if (isDenied(reply)) run.count(DENIED);
+        });
     }
 
     private static boolean isDenied(Reply reply) {
         return Callers.isError(reply, "NOPERM");
-    }
-
-    @Override
-    public long operationCount() {
-        return callers.count();
     }
 
     @Override
@@ -136,13 +127,11 @@ public final class UserWorkload implements ClusterWorkload {
                 .flatMap(process -> process.shards().stream())
                 .forEach(shard ->
                         history.read("the users of " + shard.node().shard()).accept(namesAt(shard)));
-        if (!run.await(
+        run.expect(
                 () -> run.fleet()
                         .processes()
                         .allMatch(process -> process.runtime().users().isReady()),
-                PATIENCE_NANOS)) {
-            run.violate("a node lets no clients in");
-        }
+                "a node lets no clients in");
         for (String name : history.present()) callers.insist(new User(name), Reply.OK::equals, "SET", name, "v");
         for (String name : history.removed()) callers.insist(new User(name), UserWorkload::isDenied, "SET", name, "v");
         if (!callers.insist("GET", "foreign").equals(Reply.NULL)) run.violate("a user has written another's key");

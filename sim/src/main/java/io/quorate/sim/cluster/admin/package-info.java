@@ -2,8 +2,8 @@
 ///
 /// Begin at [AdminSimulation].
 ///
-/// May use `cluster.check`, `cluster.control`, `cluster.fault`, `cluster.harness`, `cluster.node`, `core`, `fault`,
-/// `machine`, `run`, `workload`.
+/// May use `cluster.check`, `cluster.fault`, `cluster.harness`, `cluster.node`, `core`, `fault`, `machine`, `run`,
+/// `workload`.
 @NullMarked
 package io.quorate.sim.cluster.admin;
 

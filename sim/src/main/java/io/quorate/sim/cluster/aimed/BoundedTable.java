@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 /// A table with `max-bytes`, and the strings of one size that were sent to it.
 
 final class BoundedTable {
@@ -72,7 +73,7 @@ final class BoundedTable {
             if (known.equals(List.of(bytes))) return;
             if (run.nowNanos() > untilNanos)
                 run.violate(name + " has " + bytes + " bytes, but the shards count " + known);
-            run.runUntil(run.nowNanos() + Probes.SECOND / 2);
+            run.pass(Probes.SECOND / 2);
         }
     }
 }

@@ -16,6 +16,7 @@ import io.quorate.sim.workload.Replies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /// More writes than a table with eviction holds. Checked:
 ///
@@ -54,7 +55,7 @@ public final class CacheWorkload implements ClusterWorkload {
         chance = run.chance().split();
         callers = new Callers(run);
         probes = new Probes(run);
-        run.onCommit(new IntentAudit(run)::committed);
+        IntentAudit.watch(run);
         table = new BoundedTable(run, callers, "pages");
         eviction = POLICIES.get(Math.floorMod(turn, POLICIES.size()));
     }
@@ -66,7 +67,7 @@ public final class CacheWorkload implements ClusterWorkload {
                 keep("beside-pages" + i, BoundedTable::setExpiring);
                 if (eviction.isVolatile()) keep(table.newKey(), BoundedTable::set);
             }
-            callers.repeat(400 * MILLI, _ -> probes.askAny(_ -> {}, BoundedTable.setExpiring(table.newKey())));
+            callers.repeat(400 * MILLI, _ -> probes.askAny(BoundedTable.setExpiring(table.newKey()), _ -> {}));
             callers.repeat(SECOND, _ -> {
                 if (!kept.isEmpty()) checkKept(chance.oneOf(kept));
             });
@@ -75,20 +76,16 @@ public final class CacheWorkload implements ClusterWorkload {
     }
 
     private void keep(String key, UnaryOperator<String> write) {
-        probes.askAny(
-                reply -> {
-                    if (reply.equals(Reply.OK)) kept.add(key);
-                },
-                write.apply(key));
+        probes.askAny(write.apply(key), reply -> {
+            if (reply.equals(Reply.OK)) kept.add(key);
+        });
     }
 
     /// `EXISTS` is no use of a key, which so stays cold.
     private void checkKept(String key) {
-        probes.askAny(
-                reply -> {
-                    if (reply.equals(Reply.integer(0))) run.violate(key + " is gone under evict=" + eviction.word());
-                },
-                "EXISTS " + key);
+        probes.askAny("EXISTS " + key, reply -> {
+            if (reply.equals(Reply.integer(0))) run.violate(key + " is gone under evict=" + eviction.word());
+        });
     }
 
     /// Writes more than the whole table holds, while one key is watched and two are held.
@@ -105,7 +102,7 @@ public final class CacheWorkload implements ClusterWorkload {
     private void burst() {
         waitingCount = 3 * KEYS_MAX / 2;
         for (int i = waitingCount; i > 0; i--)
-            probes.askAny(_ -> waitingCount--, BoundedTable.setExpiring(table.newKey()));
+            probes.askAny(BoundedTable.setExpiring(table.newKey()), _ -> waitingCount--);
     }
 
     /// The client is at the leader's shard, so that no broken link ends its watch.
@@ -128,53 +125,43 @@ public final class CacheWorkload implements ClusterWorkload {
     /// Keeps a transaction on two hashes prepared for a second.
     private void hold(List<String> both) {
         hashes.addAll(both);
-        probes.askAny(
-                _ -> {
-                    probes.holdDecisions(SECOND);
-                    // The decision can only be held back on its way to another node.
-                    probes.any(its -> both.stream()
-                                    .flatMap(key -> probes.homeOf(key).stream())
-                                    .noneMatch(home -> home.leader().equals(its)))
-                            .ifPresent(process ->
-                                    probes.ask(process, _ -> both.forEach(this::checkWhole), setField(both, "b")));
-                },
-                setField(both, "a"));
+        probes.askAny(setField(both, "a"), _ -> {
+            probes.holdDecisions(SECOND);
+            // The decision can only be held back on its way to another node.
+            probes.any(its -> both.stream()
+                            .flatMap(key -> probes.homeOf(key).stream())
+                            .noneMatch(home -> home.leader().equals(its)))
+                    .ifPresent(
+                            process -> probes.ask(process, setField(both, "b"), _ -> both.forEach(this::checkWhole)));
+        });
     }
 
-    private static String[] setField(List<String> keys, String field) {
-        List<String> lines = new ArrayList<>(List.of("MULTI"));
-        for (String key : keys)
-            lines.addAll(
-                    List.of("HSET " + key + " " + field + " v", "EXPIRE " + key + " " + BoundedTable.TTL_SECONDS / 2));
-        lines.add("EXEC");
-        return lines.toArray(String[]::new);
+    private static String setField(List<String> keys, String field) {
+        return keys.stream()
+                .map(key -> "HSET " + key + " " + field + " v; EXPIRE " + key + " " + BoundedTable.TTL_SECONDS / 2)
+                .collect(Collectors.joining("; ", "MULTI; ", "; EXEC"));
     }
 
     private void checkWhole(String hash) {
-        probes.askAny(
-                reply -> {
-                    if (reply instanceof Reply.Array(List<Reply> both)
-                            && Replies.number(both.getFirst())
-                                    != Replies.elements(both.getLast()).size())
-                        run.violate("the length and the fields of " + hash + " are " + Replies.toString(reply));
-                },
-                "MULTI",
-                "HLEN " + hash,
-                "HKEYS " + hash,
-                "EXEC");
+        probes.askAny("MULTI; HLEN " + hash + "; HKEYS " + hash + "; EXEC", reply -> {
+            if (reply instanceof Reply.Array(List<Reply> both)
+                    && Replies.number(both.getFirst())
+                            != Replies.elements(both.getLast()).size())
+                run.violate("the length and the fields of " + hash + " are " + Replies.toString(reply));
+        });
     }
 
     @Override
     public void check() {
         callers.awaitIdle();
         press();
-        probes.pass(2 * SECOND);
+        run.pass(2 * SECOND);
         // While writes wait for room, each shard may be a key ahead of the eviction.
         if (waitingCount > 0 && !run.await(() -> waitingCount <= 0, PATIENCE_NANOS))
             run.violate("a write to a cache has no reply in the calm");
         kept.forEach(this::checkKept);
         hashes.forEach(this::checkWhole);
-        probes.pass(SECOND / 2);
+        run.pass(SECOND / 2);
         for (String hash : hashes) callers.insist("DEL", hash);
         table.checkKnownSize();
         int count = table.present().size();

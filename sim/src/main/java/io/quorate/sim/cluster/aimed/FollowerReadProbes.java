@@ -64,7 +64,7 @@ public final class FollowerReadProbes implements ClusterWorkload {
         String key = prefix + ++lastKey;
         probes.homeOf(key)
                 .ifPresent(home -> probes.follower(home).ifPresent(follower -> {
-                    probes.hold(
+                    run.hold(
                             HOLD_NANOS,
                             message -> message.to().equals(follower.self().node())
                                     && message.inLog(home.partition().code()) instanceof Message.Append);
@@ -85,7 +85,7 @@ public final class FollowerReadProbes implements ClusterWorkload {
         String one = "firm:" + ++lastKey;
         probes.homeOf(one).flatMap(home -> probes.keyApart(one + "-", home)).ifPresent(other -> {
             probes.holdDecisions(HOLD_NANOS);
-            probes.askAny(_ -> {}, "MSET " + one + " v " + other + " v");
+            probes.askAny("MSET " + one + " v " + other + " v", _ -> {});
             run.after(HOLD_NANOS / 2, () -> {
                 readInTurn(one, other);
                 readInTurn(other, one);
@@ -140,7 +140,7 @@ public final class FollowerReadProbes implements ClusterWorkload {
                                 && home.voters().contains(its.self().node())
                                 && !leadsDefault(its))
                         .ifPresent(late -> {
-                            probes.hold(
+                            run.hold(
                                     3 * SECOND,
                                     message -> message.to().equals(late.self().node())
                                             && message.inLog(PartitionId.SYSTEM.code()) != null);
@@ -168,10 +168,10 @@ public final class FollowerReadProbes implements ClusterWorkload {
         String key = "firm:" + ++lastKey;
         probes.homeOf(key)
                 .ifPresent(home -> probes.follower(home).ifPresent(follower -> {
-                    probes.ask(follower, _ -> {}, "BLPOP " + key + " 3");
-                    probes.pass(HOLD_NANOS);
+                    probes.ask(follower, "BLPOP " + key + " 3", _ -> {});
+                    run.pass(HOLD_NANOS);
                     long untilNanos = run.nowNanos() + PRESENCE_NANOS;
-                    probes.hold(
+                    run.hold(
                             PRESENCE_NANOS / 2,
                             message -> message.to().equals(follower.self().node())
                                     && message.protocol() == WireMessage.Protocol.ROUTE);
@@ -191,12 +191,9 @@ public final class FollowerReadProbes implements ClusterWorkload {
     }
 
     private void write(NodeProcess process, String line, Runnable then) {
-        probes.ask(
-                process,
-                reply -> {
-                    if (!(reply instanceof Reply.Error)) then.run();
-                },
-                line);
+        probes.ask(process, line, reply -> {
+            if (!(reply instanceof Reply.Error)) then.run();
+        });
     }
 
     private void get(String key, Consumer<Reply> then) {
@@ -220,12 +217,12 @@ public final class FollowerReadProbes implements ClusterWorkload {
         for (int round = 0; round < CALM_ROUNDS; round++) {
             for (Runnable kind : kinds) {
                 kind.run();
-                probes.pass(HOLD_NANOS + 100 * MILLI);
+                run.pass(HOLD_NANOS + 100 * MILLI);
             }
         }
         readBesideWaiter();
-        probes.pass(HOLD_NANOS);
+        run.pass(HOLD_NANOS);
         readNewTable();
-        probes.pass(3 * SECOND);
+        run.pass(3 * SECOND);
     }
 }

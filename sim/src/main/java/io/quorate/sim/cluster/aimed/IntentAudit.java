@@ -1,13 +1,11 @@
 package io.quorate.sim.cluster.aimed;
 
 import io.quorate.core.control.metadata.PartitionId;
-import io.quorate.core.log.Entry;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.TransactionRows;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.txn.Intent;
-import io.quorate.core.wire.ByteSource;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,16 +19,19 @@ final class IntentAudit {
     /// For each partition, the held rows by the row of their intent.
     private final Map<PartitionId, Map<RowKey, List<RowKey>>> intents = new TreeMap<>();
 
-    IntentAudit(ClusterRun<?> run) {
+    private IntentAudit(ClusterRun<?> run) {
         this.run = run;
     }
 
-    void committed(PartitionId partition, Entry entry) {
-        if (partition.equals(PartitionId.SYSTEM) || entry.kind() != Entry.Kind.EFFECTS) return;
+    static void watch(ClusterRun<?> run) {
+        var audit = new IntentAudit(run);
+        run.onWrites((partition, _, writes) -> audit.committed(partition, writes));
+    }
+
+    private void committed(PartitionId partition, WriteSet writes) {
         Map<RowKey, List<RowKey>> open = intents.computeIfAbsent(partition, _ -> new TreeMap<>());
         List<RowKey> deleted = new ArrayList<>();
-        for (WriteSet.Change change :
-                WriteSet.decode(new ByteSource(entry.payload())).changes()) {
+        for (WriteSet.Change change : writes.changes()) {
             if (change instanceof WriteSet.Change.Delete delete) deleted.add(delete.key());
             if (change instanceof WriteSet.Change.Put put
                     && TransactionRows.isOne(put.key())

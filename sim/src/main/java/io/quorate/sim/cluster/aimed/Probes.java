@@ -18,15 +18,13 @@ import io.quorate.core.shard.slots.TableMap;
 import io.quorate.core.txn.TxnCodec;
 import io.quorate.core.txn.TxnMessage;
 import io.quorate.core.wire.ByteSource;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.Callers;
 import io.quorate.sim.cluster.node.NodeCall;
-import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.node.SimShard;
-import io.quorate.sim.fault.WireMessage;
+import io.quorate.sim.cluster.node.Unfinished;
 import io.quorate.sim.run.Chance;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -52,23 +50,17 @@ public final class Probes {
 
     private final ClusterRun<NodeProcess> run;
     private final Chance chance;
-    private final ControlPlaneView<NodeProcess> view;
     private final TableMap map;
     private final Callers callers;
 
     public Probes(ClusterRun<NodeProcess> run) {
         this.run = run;
         chance = run.chance().split();
-        view = new ControlPlaneView<>(run.fleet());
-        map = new TableMap(view::newest);
+        map = new TableMap(run::metadata);
         callers = new Callers(run);
     }
 
     // ---- Nodes ----
-
-    public Metadata now() {
-        return view.newest();
-    }
 
     /// Any process of some kind that lets clients in.
     public Optional<NodeProcess> any(Predicate<NodeProcess> which) {
@@ -82,14 +74,14 @@ public final class Probes {
 
     /// The place of a key; empty while no leader serves it.
     Optional<Home> homeOf(String key) {
-        if (now().index() == 0) return Optional.empty(); // no running node knows the cluster
+        if (run.metadata().index() == 0) return Optional.empty(); // no running node knows the cluster
         PartitionId id;
         try {
             id = PartitionId.of(map.partitionOf(key.getBytes(StandardCharsets.UTF_8)));
         } catch (Refusal _) {
             return Optional.empty();
         }
-        Placements placements = now().placements();
+        Placements placements = run.metadata().placements();
         return placements
                 .find(id)
                 .flatMap(state -> state.leader()
@@ -111,7 +103,7 @@ public final class Probes {
     /// The shard of a process that serves a partition.
     SimShard shardOf(NodeProcess process, Home home) {
         return process.shards()
-                .get(now().shardOf(home.partition()) % process.shards().size());
+                .get(run.metadata().shardOf(home.partition()) % process.shards().size());
     }
 
     /// A key with a prefix that lies in another partition, if possible with another leader.
@@ -127,7 +119,7 @@ public final class Probes {
 
     /// The partitions of a table with leaders.
     public List<PartitionState> partitions(String table) {
-        Metadata now = now();
+        Metadata now = run.metadata();
         return now.tables()
                 .find(table)
                 .flatMap(entry -> now.placements().of(entry.table().placement()))
@@ -137,31 +129,32 @@ public final class Probes {
 
     /// The partitions of a table without leaders.
     public List<Seating> seatings(String table) {
-        return now().leaderless().of(table).map(LeaderlessPlacement::partitions).orElse(List.of());
+        return run.metadata()
+                .leaderless()
+                .of(table)
+                .map(LeaderlessPlacement::partitions)
+                .orElse(List.of());
     }
 
     // ---- Requests and faults ----
 
     /// Sends requests on a new connection.
     ///
+    /// @param lines requests with `; ` between them
     /// @param then takes the last reply; `-UNCERTAIN` if none comes
-    public void ask(NodeProcess process, Consumer<Reply> then, String... lines) {
-        new NodeCall(run, process, Connection.Kind.PLAIN, reply -> then.accept(reply.orElse(SILENCE))).send(lines);
+    public void ask(NodeProcess process, String lines, Consumer<Reply> then) {
+        new NodeCall(run, process, Connection.Kind.PLAIN, reply -> then.accept(reply.orElse(SILENCE)))
+                .send(lines.split("; ", -1));
     }
 
     /// As [#ask], at any node. Nothing happens while all nodes are down.
-    void askAny(Consumer<Reply> then, String... lines) {
-        any(_ -> true).ifPresent(process -> ask(process, then, lines));
-    }
-
-    /// Holds some messages back for a time.
-    void hold(long nanos, Predicate<WireMessage> which) {
-        run.after(nanos, run.fleet().network().hold(which));
+    void askAny(String lines, Consumer<Reply> then) {
+        any(_ -> true).ifPresent(process -> ask(process, lines, then));
     }
 
     /// Keeps the decisions of transactions from their participants for a time.
     void holdDecisions(long nanos) {
-        hold(nanos, message -> {
+        run.hold(nanos, message -> {
             if (message.kind() != MessageKind.TRANSACTIONS.code()) return false;
             var body = new ByteSource(message.frame());
             body.skip(HEADER_BYTES);
@@ -171,10 +164,6 @@ public final class Probes {
     }
 
     // ---- The calm ----
-
-    public void pass(long nanos) {
-        run.runUntil(run.nowNanos() + nanos);
-    }
 
     /// Lets time pass until a condition holds; a violation if it never does.
     ///
@@ -188,7 +177,7 @@ public final class Probes {
     public boolean decide(Change change, Predicate<Members> isMade) {
         return expect(
                 () -> {
-                    if (isMade.test(now().members())) return true;
+                    if (isMade.test(run.metadata().members())) return true;
                     any(_ -> true).ifPresent(process -> process.propose(change));
                     return false;
                 },
@@ -204,7 +193,7 @@ public final class Probes {
 
     /// Lets time pass until the control plane has no work left.
     public boolean awaitRest() {
-        NodeCluster.unfinished(run.fleet()).await(run, 3 * ClusterWorkload.PATIENCE_NANOS);
+        new Unfinished(run).await(3 * ClusterWorkload.PATIENCE_NANOS);
         return run.isClean();
     }
 }

@@ -58,18 +58,15 @@ public final class QuotaWorkload implements ClusterWorkload {
             run.count(REFUSED);
             refused.addAll(List.of(key, beside));
         };
-        if (chance.oneIn(3)) probes.askAny(then, "M" + BoundedTable.set(key) + " " + beside + " v");
-        else probes.askAny(then, BoundedTable.setExpiring(key));
+        if (chance.oneIn(3)) probes.askAny("M" + BoundedTable.set(key) + " " + beside + " v", then);
+        else probes.askAny(BoundedTable.setExpiring(key), then);
     }
 
     private void delete(String key) {
-        probes.askAny(
-                reply -> {
-                    if (reply.equals(Reply.integer(0)) || Callers.isError(reply, "OOM"))
-                        run.violate("the deletion of the acknowledged " + key + " is answered with "
-                                + Replies.toString(reply));
-                },
-                "DEL " + key);
+        probes.askAny("DEL " + key, reply -> {
+            if (reply.equals(Reply.integer(0)) || Callers.isError(reply, "OOM"))
+                run.violate("the deletion of the acknowledged " + key + " is answered with " + Replies.toString(reply));
+        });
     }
 
     @Override
@@ -88,18 +85,18 @@ public final class QuotaWorkload implements ClusterWorkload {
 
     /// The leaders hear of each other late, so a few writes more than the bound allows may succeed.
     private void fill(int from) {
-        long index = probes.now().index();
+        long index = run.metadata().index();
         for (int count = from; count <= KEYS_MAX + 3; count++) {
             Reply reply = callers.insist(
                     User.DEFAULT,
                     its -> its.equals(Reply.OK) || Callers.isError(its, "OOM"),
                     BoundedTable.set(table.newKey()).split(" ", -1));
-            if (probes.now().index() != index) return; // a leader may be counting anew
+            if (run.metadata().index() != index) return; // a leader may be counting anew
             if (!reply.equals(Reply.OK)) {
                 if (count < KEYS_MAX) run.violate("a quota of " + KEYS_MAX + " keys refuses a write at " + count);
                 return;
             }
-            probes.pass(100 * MILLI);
+            run.pass(100 * MILLI);
         }
         run.violate("a table grows beyond its quota");
     }

@@ -116,8 +116,9 @@ public final class RepairAftershocks implements ClusterWorkload {
     // ---- Nodes that die ----
 
     private void grow() {
-        while (run.isClean() && probes.now().members().takingPart().size() < MEMBERS_MIN) {
-            NodeId spare = probes.now().members().spares().stream().findFirst().orElseGet(cluster::join);
+        while (run.isClean() && run.metadata().members().takingPart().size() < MEMBERS_MIN) {
+            NodeId spare =
+                    run.metadata().members().spares().stream().findFirst().orElseGet(cluster::join);
             probes.decide(new Change.Admitted(spare), members -> members.takesPart(spare));
         }
         probes.create(
@@ -144,21 +145,18 @@ public final class RepairAftershocks implements ClusterWorkload {
         List<String> written = new ArrayList<>();
         for (int i = 0; i < KEYS; i++) {
             String key = "lone:new" + i;
-            probes.ask(
-                    process,
-                    reply -> {
-                        if (reply instanceof Reply.Int) written.add(key);
-                    },
-                    "SADD " + key + " v");
+            probes.ask(process, "SADD " + key + " v", reply -> {
+                if (reply instanceof Reply.Int) written.add(key);
+            });
         }
-        probes.pass(SECOND / 2);
+        run.pass(SECOND / 2);
         node.kill();
         checkOrderOfRepair(victim);
         if (!probes.expect(
                 () -> !hasLoneRows(victim), "the leaderless replicas of the dead " + victim + " are not replaced"))
             return;
         for (int i = 0; i < KEYS; i++) write("AT all DEL lone:old" + i);
-        probes.pass(FORGET_NANOS + SECOND);
+        run.pass(FORGET_NANOS + SECOND);
         run.start(node);
         probes.awaitRest();
         for (String key : written)
@@ -183,7 +181,7 @@ public final class RepairAftershocks implements ClusterWorkload {
 
     /// The partition with two living copies gets a new one before any with three, unless its lead changes meanwhile.
     private void checkOrderOfRepair(NodeId victim) {
-        probes.pass(REPAIR_MILLIS * MILLI - SECOND / 2);
+        run.pass(REPAIR_MILLIS * MILLI - SECOND / 2);
         PartitionState waiting = probes.partitions("scant").getFirst();
         long reign = systemReign();
         if (waiting.isChanging()
@@ -207,7 +205,7 @@ public final class RepairAftershocks implements ClusterWorkload {
 
     /// Nodes that are silent together are not taken for dead.
     private void loseMany() {
-        int count = probes.now().members().takingPart().size() / 4 + 1;
+        int count = run.metadata().members().takingPart().size() / 4 + 1;
         List<SimNode<NodeProcess>> victims = members().limit(count).toList();
         victims.forEach(SimNode::kill);
         if (run.await(() -> victims.stream().anyMatch(node -> conditionOf(node).isDead()), DEAD_NANOS))
@@ -258,7 +256,7 @@ public final class RepairAftershocks implements ClusterWorkload {
                         .noneMatch(state -> state.leader().equals(Optional.of(node.incarnation()))),
                 node.id() + " keeps its leads in maintenance");
         node.kill();
-        probes.pass(DEAD_NANOS);
+        run.pass(DEAD_NANOS);
         run.start(node);
         mark(node, Condition.FIT);
     }
@@ -271,7 +269,7 @@ public final class RepairAftershocks implements ClusterWorkload {
                 .node()
                 .health()
                 .damaged();
-        probes.pass(2 * SECOND);
+        run.pass(2 * SECOND);
     }
 
     private void mark(SimNode<NodeProcess> node, Condition condition) {
@@ -279,12 +277,12 @@ public final class RepairAftershocks implements ClusterWorkload {
     }
 
     private Condition conditionOf(SimNode<NodeProcess> node) {
-        return probes.now().members().conditionOf(node.id());
+        return run.metadata().members().conditionOf(node.id());
     }
 
     /// The members but the controller.
     private Stream<SimNode<NodeProcess>> members() {
-        return probes.now().members().takingPart().stream()
+        return run.metadata().members().takingPart().stream()
                 .map(member -> node(member.id()))
                 .filter(node -> node.running().systemReign() == 0);
     }

@@ -113,18 +113,15 @@ public final class ShardProbes implements ClusterWorkload {
         List<Reply> taken = new ArrayList<>();
         NodeProcess leader = probes.homeOf(key).orElseThrow().leader();
         for (int i = 0; i < 2; i++) {
-            probes.ask(
-                    process,
-                    reply -> {
-                        if (!(reply instanceof Reply.Array)) return;
-                        taken.add(reply);
-                        if (taken.size() > 1)
-                            run.violate("two clients of " + process.self() + " get the only element of " + key);
-                        else run.after(0, () -> restart(leader));
-                    },
-                    "BLPOP " + key + " 0");
+            probes.ask(process, "BLPOP " + key + " 0", reply -> {
+                if (!(reply instanceof Reply.Array)) return;
+                taken.add(reply);
+                if (taken.size() > 1)
+                    run.violate("two clients of " + process.self() + " get the only element of " + key);
+                else run.after(0, () -> restart(leader));
+            });
         }
-        run.after(SECOND / 4, () -> probes.ask(leader, _ -> {}, "RPUSH " + key + " v"));
+        run.after(SECOND / 4, () -> probes.ask(leader, "RPUSH " + key + " v", _ -> {}));
     }
 
     private void restart(NodeProcess process) {
@@ -138,12 +135,12 @@ public final class ShardProbes implements ClusterWorkload {
     public void check() {
         isChecking = true;
         sharded().ifPresent(this::createBesideLateShard);
-        probes.pass(2 * SECOND);
+        run.pass(2 * SECOND);
         sharded().ifPresent(this::waitAtTwoShards);
-        probes.pass(5 * SECOND);
+        run.pass(5 * SECOND);
         if (!wasStuck) {
             sharded().ifPresent(this::stick);
-            probes.pass(STUCK_NANOS);
+            run.pass(STUCK_NANOS);
         }
         probes.awaitRest();
     }

@@ -76,24 +76,20 @@ public final class StampWorkload implements ClusterWorkload {
         long before = newestStamp;
         long beganNanos = run.nowNanos();
         String line = chance.oneIn(2) ? "SET " + key() + " v" : "MSET " + key() + " v " + key() + " v";
-        callers.ask(
-                client,
-                reply -> {
-                    String text = Replies.toString(reply);
-                    Matcher stamp = STAMP.matcher(text);
-                    lookAtClocks();
-                    if (text.contains("contradicts commit-wait")) {
-                        run.count(REFUSED);
-                        if (areClocksRight) run.violate("with right clocks, " + line + " is answered with " + text);
-                    } else if (text.contains("has not yet set its time")) {
-                        if (areClocksRight && isCalm) run.violate("at rest, " + line + " is answered with " + text);
-                    } else if (text.contains("+OK") && stamp.find()) {
-                        if (areClocksRight) checkStamp(line, Long.parseLong(stamp.group(1)), before);
-                        else if (trustedNanos < beganNanos)
-                            run.violate(line + " is made while all nodes measure wrong clocks");
-                    }
-                },
-                ("WITHRECEIPT " + line).split(" ", -1));
+        callers.ask(client, "WITHRECEIPT " + line, reply -> {
+            String text = Replies.toString(reply);
+            Matcher stamp = STAMP.matcher(text);
+            lookAtClocks();
+            if (text.contains("contradicts commit-wait")) {
+                run.count(REFUSED);
+                if (areClocksRight) run.violate("with right clocks, " + line + " is answered with " + text);
+            } else if (text.contains("has not yet set its time")) {
+                if (areClocksRight && isCalm) run.violate("at rest, " + line + " is answered with " + text);
+            } else if (text.contains("+OK") && stamp.find()) {
+                if (areClocksRight) checkStamp(line, Long.parseLong(stamp.group(1)), before);
+                else if (trustedNanos < beganNanos) run.violate(line + " is made while all nodes measure wrong clocks");
+            }
+        });
         if (!areClocksRight) followClocks(client);
     }
 

@@ -79,6 +79,8 @@ import java.util.stream.Stream;
 public final class AllSimulation {
     static final String EVERYTHING = "all workloads run at once";
 
+    private static final long STORM_NANOS_MIN = 25_000_000_000L;
+
     private static final List<String> RARE_EVENTS = List.of(
             EVERYTHING,
             Ailments.ABSENT,
@@ -150,13 +152,9 @@ public final class AllSimulation {
             .toList();
 
     /// Stories test the rules that need a rare order of events.
-    public static final Plan PLAN = new Plan(RULES, RARE_EVENTS, AllSimulation::run)
+    public static final Plan PLAN = new Plan(
+                    RULES, RARE_EVENTS, ClusterRun.runner(AllSimulation::cluster, STORM_NANOS_MIN))
             .tested(Rule.of(Rule.Part.GATHERING), "GatherStoryTest.aStoryFailsWithoutItsRule");
-
-    private static final long STORM_NANOS_MIN = 25_000_000_000L;
-
-    /// Time in which a cluster forms, and most workloads create their tables.
-    private static final long HEAD_START_NANOS = 4_000_000_000L;
 
     /// Small enough that keys still expire.
     private static final long WALL_OFF_NANOS_MAX = 5_000_000_000L;
@@ -173,10 +171,6 @@ public final class AllSimulation {
                     return cluster(run, run.faults().in(Rules.ALL));
                 })
                 .run(STORM_NANOS_MIN, 0);
-    }
-
-    private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<NodeProcess>(seed, rules, AllSimulation::cluster).run(STORM_NANOS_MIN, 0);
     }
 
     private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
@@ -290,7 +284,7 @@ public final class AllSimulation {
         if (Math.floorMod(seed, 5) == 0 || hasEverything)
             cluster.with(new QuotaWorkload(run)).with(new CacheWorkload(run, seed / 5));
         if (Math.floorMod(seed, 5) == 2 || hasEverything) cluster.with(new FollowerReadProbes(run));
-        if (!chance.oneIn(4)) cluster.with(() -> run.runUntil(HEAD_START_NANOS));
+        if (!chance.oneIn(4)) cluster.withHeadStart();
         if (Math.floorMod(seed, 5) == 4 && (gainsShards || run.shardCount() > 1)) cluster.with(new ShardProbes(run));
         // The workloads below leave nodes damaged or removed, and so come last.
         if (keepsNodes) cluster.with(new RegionProbes(run));

@@ -25,6 +25,7 @@ final class AvailableWorkload implements ClusterWorkload {
         this.run = run;
         chance = run.chance().split();
         callers = new Callers(run);
+        run.countOperations(callers::count);
     }
 
     @Override
@@ -37,20 +38,15 @@ final class AvailableWorkload implements ClusterWorkload {
     private void act(NodeClient client) {
         if (written.isEmpty() || !chance.oneIn(3)) {
             String key = "lax:" + ++lastKey;
-            callers.ask(client, reply -> keep(written, key, reply.equals(Reply.OK)), "SET", key, "v");
+            callers.ask(client, "SET " + key + " v", reply -> keep(written, key, reply.equals(Reply.OK)));
         } else {
             String key = written.remove(chance.below(written.size()));
-            callers.ask(client, reply -> keep(deleted, key, reply.equals(Reply.integer(1))), "DEL", key);
+            callers.ask(client, "DEL " + key, reply -> keep(deleted, key, reply.equals(Reply.integer(1))));
         }
     }
 
     private static void keep(List<String> keys, String key, boolean isAcknowledged) {
         if (isAcknowledged) keys.add(key);
-    }
-
-    @Override
-    public long operationCount() {
-        return callers.count();
     }
 
     @Override

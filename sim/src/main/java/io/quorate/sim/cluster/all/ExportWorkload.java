@@ -1,7 +1,5 @@
 package io.quorate.sim.cluster.all;
 
-import io.quorate.core.backup.Gaps;
-import io.quorate.core.backup.RowSink;
 import io.quorate.core.command.Reply;
 import io.quorate.core.merge.Cell;
 import io.quorate.core.merge.Latest;
@@ -10,16 +8,14 @@ import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.RowKey;
-import io.quorate.core.store.WriteSet;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.sim.cluster.check.SetHistory;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
+import io.quorate.sim.cluster.node.Backups;
 import io.quorate.sim.cluster.node.Callers;
 import io.quorate.sim.cluster.node.NodeClient;
 import io.quorate.sim.cluster.node.NodeProcess;
-import io.quorate.sim.machine.Life;
-import io.quorate.sim.machine.SimStore;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.workload.Replies;
 import java.nio.charset.StandardCharsets;
@@ -28,10 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// Bulk reads and backups of a table whose keys come and go. Both must have each key once that was acknowledged before
 /// they began, and no deleted one. The value of a key is its name.
@@ -49,12 +42,10 @@ final class ExportWorkload implements ClusterWorkload {
 
     private final ClusterRun<NodeProcess> run;
     private final Chance chance;
+    private final Backups backups;
     private final Callers callers;
     private final SetHistory history;
     private BulkRead reading;
-
-    /// The process that makes a backup; null if none does.
-    private @Nullable NodeProcess backingUp;
 
     ExportWorkload(ClusterRun<NodeProcess> run) {
         this.run = run;
@@ -62,9 +53,8 @@ final class ExportWorkload implements ClusterWorkload {
         callers = new Callers(run);
         history = new SetHistory(TABLE + ":", run::violate);
         reading = new BulkRead();
-        run.onEnd(process -> {
-            if (process.equals(backingUp)) backingUp = null;
-        });
+        backups = new Backups(run, chance, WRITE_NANOS_MAX);
+        run.countOperations(callers::count);
     }
 
     @Override
@@ -78,8 +68,8 @@ final class ExportWorkload implements ClusterWorkload {
 
     private void write(NodeClient client) {
         SetHistory.Edit edit = history.next(chance);
-        if (edit.isAddition()) callers.ask(client, edit.outcome(), "SET", edit.member(), edit.member());
-        else callers.ask(client, edit.outcome(), "DEL", edit.member());
+        if (edit.isAddition()) callers.ask(client, "SET " + edit.member() + " " + edit.member(), edit.outcome());
+        else callers.ask(client, "DEL " + edit.member(), edit.outcome());
     }
 
     private String checked(byte[] key, byte[] value) {
@@ -92,18 +82,13 @@ final class ExportWorkload implements ClusterWorkload {
     }
 
     @Override
-    public long operationCount() {
-        return callers.count();
-    }
-
-    @Override
     public void check() {
         callers.awaitIdle();
         var last = new BulkRead();
         while (!last.isComplete && run.isClean()) last.take(callers.insist(last.request()));
-        awaitBackup();
+        backups.awaitIdle();
         backUp(failure -> run.violate("a backup fails in the calm: " + failure));
-        awaitBackup();
+        backups.awaitIdle();
     }
 
     // ---- Bulk reads ----
@@ -111,12 +96,9 @@ final class ExportWorkload implements ClusterWorkload {
     /// Asks any node for the next page. After an error the same page is asked for again.
     private void readOn(NodeClient client) {
         if (reading.isComplete) reading = new BulkRead();
-        callers.ask(
-                client,
-                reply -> {
-                    if (!(reply instanceof Reply.Error)) reading.take(reply);
-                },
-                reading.request());
+        callers.askWords(client, List.of(reading.request()), reply -> {
+            if (!(reply instanceof Reply.Error)) reading.take(reply);
+        });
     }
 
     private final class BulkRead {
@@ -158,61 +140,29 @@ final class ExportWorkload implements ClusterWorkload {
     // ---- Backups ----
 
     private void backUp(Consumer<OrderedStore.Outcome> failed) {
-        NodeProcess process = run.fleet().anyProcess(chance).orElse(null);
-        if (backingUp != null || process == null) return;
-        backingUp = process;
-        var backup = new Backup(process.life());
-        process.life()
-                .after(
-                        0,
-                        () -> process.runtime().backup().make(backup, new Gaps(false), outcome -> {
-                            backingUp = null;
-                            if (outcome instanceof OrderedStore.Outcome.Done) backup.verify();
-                            else failed.accept(outcome);
-                        }));
+        Consumer<Collection<String>> check = history.read("a backup");
+        backups.make(backup -> verify(backup, check), failed);
     }
 
-    private void awaitBackup() {
-        if (!run.await(() -> backingUp == null, PATIENCE_NANOS)) run.violate("a backup does not end");
+    private void verify(Backups.Backup backup, Consumer<Collection<String>> check) {
+        run.count(BACKED_UP);
+        long headCount = backup.rows.keySet().stream()
+                .filter(row -> row.kind() == RowKey.HEAD_SPACE)
+                .count();
+        if (headCount != backup.keyCount)
+            run.violate("a backup has " + headCount + " keys, and counts " + backup.keyCount);
+        List<String> keys = new ArrayList<>();
+        backup.rows.forEach((row, value) -> {
+            if (row.kind() == RowKey.HEAD_SPACE && isOwn(Key.ofHead(row).bytes())) {
+                keys.add(checked(Key.ofHead(row).bytes(), Head.decode(value).value()));
+            } else if (row.kind() == CellRow.SPACE && isOwn(CellRow.keyOf(row))) {
+                ((Latest) Cell.of(value)).value().ifPresent(its -> keys.add(checked(CellRow.keyOf(row), its)));
+            }
+        });
+        check.accept(keys);
     }
 
-    private final class Backup implements RowSink {
-        private final Consumer<Collection<String>> check = history.read("a backup");
-        private final NavigableMap<RowKey, byte[]> rows = new TreeMap<>();
-        private final Life life;
-        private long keyCount;
-
-        Backup(Life life) {
-            this.life = life;
-        }
-
-        @Override
-        public void write(OrderedStore.Batch batch, Consumer<OrderedStore.Outcome> then) {
-            for (WriteSet writes : batch.writeSets().toList())
-                writes.changes().forEach(change -> SimStore.change(rows, change));
-            keyCount = batch.mark().keyCount();
-            life.after(chance.between(0, WRITE_NANOS_MAX), () -> then.accept(new OrderedStore.Outcome.Done()));
-        }
-
-        void verify() {
-            run.count(BACKED_UP);
-            long headCount = rows.keySet().stream()
-                    .filter(row -> row.kind() == RowKey.HEAD_SPACE)
-                    .count();
-            if (headCount != keyCount) run.violate("a backup has " + headCount + " keys, and counts " + keyCount);
-            List<String> keys = new ArrayList<>();
-            rows.forEach((row, value) -> {
-                if (row.kind() == RowKey.HEAD_SPACE && isOwn(Key.ofHead(row).bytes())) {
-                    keys.add(checked(Key.ofHead(row).bytes(), Head.decode(value).value()));
-                } else if (row.kind() == CellRow.SPACE && isOwn(CellRow.keyOf(row))) {
-                    ((Latest) Cell.of(value)).value().ifPresent(its -> keys.add(checked(CellRow.keyOf(row), its)));
-                }
-            });
-            check.accept(keys);
-        }
-
-        private static boolean isOwn(byte[] key) {
-            return text(key).startsWith(TABLE + ":");
-        }
+    private static boolean isOwn(byte[] key) {
+        return text(key).startsWith(TABLE + ":");
     }
 }

@@ -131,7 +131,7 @@ final class FloodWorkload implements ClusterWorkload {
         var probes = new Probes(run);
         for (int i = 0; i < CROWD_KINDS; i++) {
             probes.any(_ -> true).ifPresent(process -> process.life().after(0, () -> crowd(process)));
-            probes.pass(5 * SECOND / 2);
+            run.pass(5 * SECOND / 2);
         }
         probes.awaitRest();
         if (!run.await(

@@ -6,7 +6,6 @@ import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.control.metadata.Placement;
 import io.quorate.core.control.metadata.Placements;
 import io.quorate.core.control.metadata.Spans;
-import io.quorate.core.log.Entry;
 import io.quorate.core.partition.GatherMode;
 import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.HashSlot;
@@ -17,8 +16,6 @@ import io.quorate.core.store.Key;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.Table;
-import io.quorate.core.wire.ByteSource;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.Callers;
@@ -48,7 +45,6 @@ final class GatherWorkload implements ClusterWorkload {
     private final ClusterRun<NodeProcess> run;
     private final Chance chance;
     private final Callers callers;
-    private final ControlPlaneView<NodeProcess> view;
 
     /// Some keys of the latest writes.
     private final List<String> keys = new ArrayList<>();
@@ -57,8 +53,7 @@ final class GatherWorkload implements ClusterWorkload {
         this.run = run;
         chance = run.chance().split();
         callers = new Callers(run);
-        view = new ControlPlaneView<>(run.fleet());
-        run.onCommit(this::committed);
+        run.onWrites((_, _, writes) -> committed(writes));
         run.onMetadata(this::changed);
     }
 
@@ -80,17 +75,15 @@ final class GatherWorkload implements ClusterWorkload {
 
     /// Uses two keys together, until the cluster has gathered them by itself.
     private void writePair(NodeClient client) {
-        Placements all = view.newest().placements();
+        Placements all = run.metadata().placements();
         if (all.policy().gather() == GatherMode.AUTO
                 && all.byId().values().stream()
                         .noneMatch(its -> its.spans().gathered().former().hasName("used:head")))
-            callers.ask(client, _ -> {}, "MSET", "used:head", "1", "used:" + chance.below(4), "1");
+            callers.ask(client, "MSET used:head 1 used:" + chance.below(4) + " 1", _ -> {});
     }
 
-    private void committed(PartitionId partition, Entry entry) {
-        if (partition.equals(PartitionId.SYSTEM) || entry.kind() != Entry.Kind.EFFECTS) return;
-        for (WriteSet.Change change :
-                WriteSet.decode(new ByteSource(entry.payload())).changes()) {
+    private void committed(WriteSet writes) {
+        for (WriteSet.Change change : writes.changes()) {
             byte[] key = change instanceof WriteSet.Change.Put put ? Key.bytesOfAny(put.key()) : null;
             if (key == null
                     || key.length == 0
@@ -102,7 +95,7 @@ final class GatherWorkload implements ClusterWorkload {
     }
 
     private void act(NodeClient client) {
-        Metadata now = view.newest();
+        Metadata now = run.metadata();
         List<Table> tables = now.tables().opened().values().stream()
                 .filter(table -> table.quorum().isEmpty() && table.placement().division() == Division.HASH)
                 .toList();
@@ -116,11 +109,11 @@ final class GatherWorkload implements ClusterWorkload {
         Stream<String> prefixes = adds
                 ? Stream.generate(this::anyPrefix).limit(chance.between(1, 12))
                 : present.stream().filter(_ -> removesAll || chance.oneIn(2));
-        callers.ask(
+        callers.askWords(
                 client,
-                _ -> {},
                 Stream.concat(Stream.of("GATHER", adds ? "ADD" : "REMOVE", table.name()), prefixes)
-                        .toArray(String[]::new));
+                        .toList(),
+                _ -> {});
     }
 
     /// Most prefixes end within the name of a table, and so are taken whichever partitions that table has now.
@@ -174,8 +167,9 @@ final class GatherWorkload implements ClusterWorkload {
     @Override
     public void check() {
         if (!run.await(
-                () -> view.newest().placements().byId().values().stream()
+                () -> run.metadata().placements().byId().values().stream()
                         .noneMatch(its -> its.spans().gathered().isChanging()),
-                PATIENCE_NANOS)) run.violate("keys are still being gathered or released in the calm: " + view.newest());
+                PATIENCE_NANOS))
+            run.violate("keys are still being gathered or released in the calm: " + run.metadata());
     }
 }

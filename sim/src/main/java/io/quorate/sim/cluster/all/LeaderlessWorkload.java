@@ -53,6 +53,7 @@ final class LeaderlessWorkload implements ClusterWorkload {
         callers = new Callers(run);
         conflict = chance.oneOf(List.of(Conflict.values()));
         members = new SetHistory("m", run::violate);
+        run.countOperations(callers::count);
     }
 
     @Override
@@ -78,31 +79,22 @@ final class LeaderlessWorkload implements ClusterWorkload {
     private void set(NodeClient client) {
         String value = "v" + ++lastValue;
         QuorumHistory.Write write = register.write(Optional.of(value), run.nowNanos());
-        callers.ask(
-                client,
-                reply -> {
-                    if (reply.equals(Reply.OK)) QuorumHistory.acknowledged(write, run.nowNanos());
-                },
-                "SET",
-                KEY,
-                value);
+        callers.ask(client, "SET " + KEY + " " + value, reply -> {
+            if (reply.equals(Reply.OK)) QuorumHistory.acknowledged(write, run.nowNanos());
+        });
     }
 
     private void increment(NodeClient client) {
         sumMax++;
-        callers.ask(
-                client,
-                reply -> {
-                    if (!(reply instanceof Reply.Error)) sumMin++;
-                    else if (!Errors.isUncertain(reply)) sumMax--;
-                },
-                "INCR",
-                COUNTER);
+        callers.ask(client, "INCR " + COUNTER, reply -> {
+            if (!(reply instanceof Reply.Error)) sumMin++;
+            else if (!Errors.isUncertain(reply)) sumMax--;
+        });
     }
 
     private void changeMembers(NodeClient client) {
         SetHistory.Edit edit = members.next(chance);
-        callers.ask(client, edit.outcome(), edit.isAddition() ? "SADD" : "SREM", KEY, edit.member());
+        callers.ask(client, (edit.isAddition() ? "SADD" : "SREM") + " " + KEY + " " + edit.member(), edit.outcome());
     }
 
     /// Replaces the siblings by their union and a new member, as a shopping cart does.
@@ -111,23 +103,19 @@ final class LeaderlessWorkload implements ClusterWorkload {
         Set<String> union = union(siblings);
         union.add(edit.member());
         String context = Replies.toString(Replies.elements(siblings).getFirst());
-        callers.ask(client, edit.outcome(), "RESOLVE", KEY, context, String.join(",", union));
+        callers.askWords(client, List.of("RESOLVE", KEY, context, String.join(",", union)), edit.outcome());
     }
 
     // ---- Reads ----
 
     private void read(NodeClient client, Consumer<Reply> then) {
         Read read = chance.oneOf(reads());
-        callers.ask(
-                client,
-                reply -> {
-                    if (reply instanceof Reply.Error) return;
-                    run.count(READ + conflict.name());
-                    read.check().accept(reply);
-                    then.accept(reply);
-                },
-                read.command(),
-                read.key());
+        callers.ask(client, read.command() + " " + read.key(), reply -> {
+            if (reply instanceof Reply.Error) return;
+            run.count(READ + conflict.name());
+            read.check().accept(reply);
+            then.accept(reply);
+        });
     }
 
     private List<Read> reads() {
@@ -144,7 +132,7 @@ final class LeaderlessWorkload implements ClusterWorkload {
             case SIBLINGS -> List.of(new Read("SIBLINGS", KEY, reply -> found.accept(union(reply))));
             case CRDT ->
                 List.of(
-                        new Read("SMEMBERS", KEY, reply -> found.accept(texts(reply))),
+                        new Read("SMEMBERS", KEY, reply -> found.accept(Replies.texts(reply))),
                         new Read("GET", COUNTER, reply -> checkSum(Replies.number(reply), least)));
         };
     }
@@ -155,17 +143,9 @@ final class LeaderlessWorkload implements ClusterWorkload {
 
     private static Set<String> union(Reply siblings) {
         Set<String> union = new TreeSet<>();
-        for (String value : texts(Replies.elements(siblings).getLast())) union.addAll(List.of(value.split(",", -1)));
+        for (String value : Replies.texts(Replies.elements(siblings).getLast()))
+            union.addAll(List.of(value.split(",", -1)));
         return union;
-    }
-
-    private static List<String> texts(Reply array) {
-        return Replies.elements(array).stream().map(Replies::toString).toList();
-    }
-
-    @Override
-    public long operationCount() {
-        return callers.count();
     }
 
     @Override

@@ -4,12 +4,12 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.control.metadata.Addresses;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Node;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.cluster.node.Callers;
+import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Chance;
 import java.util.List;
@@ -40,9 +40,8 @@ final class NewAddresses implements ClusterWorkload {
     @Override
     public void check() {
         callers.insist("SET", "address", "old");
-        var view = new ControlPlaneView<>(run.fleet());
         List<SimNode<NodeProcess>> nodes = run.fleet().nodes().stream()
-                .filter(node -> node.isUp() && view.newest().members().isPresent(node.id()))
+                .filter(node -> node.isUp() && run.metadata().members().isPresent(node.id()))
                 .toList();
         run.fleet().nodes().forEach(SimNode::kill);
         run.moveAll();
@@ -51,12 +50,12 @@ final class NewAddresses implements ClusterWorkload {
                 .hold(message -> !reaches(message.from(), message.to()) && !reaches(message.to(), message.from()));
         for (SimNode<NodeProcess> node : nodes) run.after(chance.between(0, DELAY_NANOS_MAX), () -> run.start(node));
 
-        BooleanSupplier isOver = () -> view.isServing()
+        BooleanSupplier isOver = () -> NodeCluster.isServing(run)
                 && nodes.stream()
                         .allMatch(node -> node.process()
                                         .filter(process -> process.node().hasFoundCluster())
                                         .isPresent()
-                                && view.newest().members().isRunning(node.incarnation()));
+                                && run.metadata().members().isRunning(node.incarnation()));
         if (!run.await(isOver, PATIENCE_NANOS)) run.violate("the nodes do not find each other at their new addresses");
         else if (callers.insist("GET", "address").equals(Reply.NULL))
             run.violate("a key is lost with the old addresses");

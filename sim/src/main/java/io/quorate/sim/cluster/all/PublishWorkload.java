@@ -50,6 +50,7 @@ final class PublishWorkload implements ClusterWorkload {
         this.run = run;
         chance = run.chance().split();
         run.onStart(process -> process.shards().forEach(shard -> subscribe(shard)));
+        run.countOperations(publishers::size);
     }
 
     private void subscribe(SimShard shard) {
@@ -77,16 +78,10 @@ final class PublishWorkload implements ClusterWorkload {
         });
     }
 
-    private static byte[] payloadOf(Reply.Push push) {
-        return Replies.toString(push.elements().getLast()).getBytes(StandardCharsets.UTF_8);
-    }
-
     /// @param seen the newest message of each publisher since the client has subscribed
     private void received(End by, Map<End, Integer> seen, Reply push) {
-        byte[] payload = push instanceof Reply.Shared shared
-                ? shared.encoded(PublishWorkload::payloadOf)
-                : payloadOf((Reply.Push) push);
-        int message = Integer.parseInt(new String(payload, StandardCharsets.UTF_8));
+
+        int message = Integer.parseInt(Replies.message(push));
         Integer before = newest.put(new Path(publishers.get(message), by), message);
         if (before != null && before >= message) run.violate(by + " gets message " + message + " after " + before);
         End from = publishers.get(message);
@@ -98,22 +93,15 @@ final class PublishWorkload implements ClusterWorkload {
     }
 
     @Override
-    public long operationCount() {
-        return publishers.size();
-    }
-
-    @Override
     public void check() {
         List<SimShard> all = run.fleet()
                 .processes()
                 .flatMap(process -> process.shards().stream())
                 .toList();
-        if (!run.await(
+        run.expect(
                 () -> all.stream()
                         .allMatch(shard -> shard.services().exchange().receivers(Kind.CHANNEL, CHANNEL) == all.size()),
-                PATIENCE_NANOS)) {
-            run.violate("a node miscounts the subscribers in the calm");
-        }
+                "a node miscounts the subscribers in the calm");
         List<End> missing = publishAtAll(all);
         // Some networks reorder frames even in the calm. A position that overtakes its message is a gap.
         if (!missing.isEmpty()

@@ -105,30 +105,23 @@ final class RegionProbes implements ClusterWorkload {
     private void write(NodeProcess process, String table, Consumer<String> then) {
         for (int i = 0; i < KEYS; i++) {
             String key = table + ":probe" + ++lastKey;
-            probes.ask(
-                    process,
-                    reply -> {
-                        if (reply instanceof Reply.Int) then.accept(key);
-                    },
-                    "AT local_quorum SADD " + key + " v");
+            probes.ask(process, "AT local_quorum SADD " + key + " v", reply -> {
+                if (reply instanceof Reply.Int) then.accept(key);
+            });
         }
     }
 
     private void read(NodeProcess process, String key) {
-        probes.ask(
-                process,
-                reply -> {
-                    if (reply.equals(Reply.integer(0)))
-                        run.violate(process.self() + " misses " + key + " at local_quorum");
-                },
-                "AT local_quorum SCARD " + key);
+        probes.ask(process, "AT local_quorum SCARD " + key, reply -> {
+            if (reply.equals(Reply.integer(0))) run.violate(process.self() + " misses " + key + " at local_quorum");
+        });
     }
 
     @Override
     public void check() {
         callers.awaitIdle();
         isolateVoter();
-        probes.pass(CUT_NANOS);
+        run.pass(CUT_NANOS);
         auditDistances();
         if (isLarge) moveLocalWrites();
         else addDistantVoter();
@@ -150,8 +143,8 @@ final class RegionProbes implements ClusterWorkload {
         while (run.isClean() && probes.partitions("busy").getFirst().current().size() < 4) {
             if (run.nowNanos() > untilNanos)
                 run.violate("a busy table gets no distant voter: " + probes.partitions("busy"));
-            probes.any(its -> isIn("eu", its)).ifPresent(process -> probes.ask(process, _ -> {}, "INCR busy:count"));
-            probes.pass(10 * MILLI);
+            probes.any(its -> isIn("eu", its)).ifPresent(process -> probes.ask(process, "INCR busy:count", _ -> {}));
+            run.pass(10 * MILLI);
         }
     }
 
@@ -160,7 +153,7 @@ final class RegionProbes implements ClusterWorkload {
         Consumer<Reply> again = reply -> {
             if (Callers.isError(reply, "ERR table busy is OPENING")) run.after(100 * MILLI, this::alterBusy);
         };
-        callers.ask(callers.newClient(), again, "TABLE", "ALTER", "busy", "n=4", "survive=any");
+        callers.ask(callers.newClient(), "TABLE ALTER busy n=4 survive=any", again);
     }
 
     /// The only replica of a region leaves, with writes that have reached no other region.
@@ -172,7 +165,7 @@ final class RegionProbes implements ClusterWorkload {
         NodeProcess staying =
                 probes.any(its -> isIn("us", its) && !its.equals(leaving)).orElseThrow();
         NodeId node = leaving.self().node();
-        int placement = probes.now().leaderless().of("local").orElseThrow().id();
+        int placement = run.metadata().leaderless().of("local").orElseThrow().id();
         Runnable release = run.fleet()
                 .network()
                 .hold(message -> message.protocol() == WireMessage.Protocol.QUORUM
@@ -180,7 +173,7 @@ final class RegionProbes implements ClusterWorkload {
                         && PartitionId.of(message.partition()).placement() == placement);
         List<String> keys = new ArrayList<>();
         write(leaving, "local", keys::add);
-        probes.pass(SECOND / 2);
+        run.pass(SECOND / 2);
         long seatCount = localCount(node);
         probes.decide(new Change.Leaving(node), members -> !members.takesPart(node));
         probes.expect(
@@ -196,9 +189,9 @@ final class RegionProbes implements ClusterWorkload {
     }
 
     private void readAll(NodeProcess process, List<String> keys) {
-        probes.pass(SECOND / 2);
+        run.pass(SECOND / 2);
         for (String key : keys) read(process, key);
-        probes.pass(SECOND);
+        run.pass(SECOND);
     }
 
     private long localCount(NodeId node) {

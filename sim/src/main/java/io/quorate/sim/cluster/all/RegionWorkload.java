@@ -12,7 +12,6 @@ import io.quorate.core.table.Preset;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableName;
 import io.quorate.core.table.TableOptions;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.harness.Draws;
@@ -73,6 +72,7 @@ final class RegionWorkload implements ClusterWorkload {
         this.keepsNodes = keepsNodes;
         chance = run.chance().split();
         callers = new Callers(run);
+        run.countOperations(callers::count);
     }
 
     /// The nodes 1 to 3 are in `eu`, and the others in `us`, `ap` and `eu` in turn.
@@ -126,13 +126,14 @@ final class RegionWorkload implements ClusterWorkload {
         }
         callers.repeat(
                 SECOND / 2,
-                client -> callers.ask(client, _ -> {}, "SET", "wide:ballast" + chance.below(BALLAST_COUNT), BALLAST));
+                client ->
+                        callers.ask(client, "SET wide:ballast" + chance.below(BALLAST_COUNT) + " " + BALLAST, _ -> {}));
         if (keepsNodes) callers.repeat(SECOND / 4, _ -> useLocalQuorum());
         callers.repeat(10 * SECOND, this::disturb);
     }
 
     private void disturb(NodeClient client) {
-        new ControlPlaneView<>(run.fleet()).newest().placements().forEach((_, state) -> {
+        run.metadata().placements().forEach((_, state) -> {
             if (!state.followers().isEmpty()) run.count(FOLLOWED);
         });
         if (chance.oneIn(3)) {
@@ -150,33 +151,22 @@ final class RegionWorkload implements ClusterWorkload {
                 .filter(its -> keepsNodes || !its.startsWith("n=2"))
                 .toList());
         String change = chance.oneIn(3) ? "near n=" + chance.oneOf(List.of(3, 4, 5)) : "home " + options;
-        callers.ask(client, _ -> {}, ("TABLE ALTER " + change).split(" ", -1));
+        callers.ask(client, "TABLE ALTER " + change, _ -> {});
     }
 
     private void increment(NodeClient client, String counter) {
         long before = least.getOrDefault(counter, 0L);
         most.merge(counter, 1L, Long::sum);
-        callers.ask(
-                client,
-                reply -> {
-                    if (reply instanceof Reply.Int(long value)) check(counter, "an increment", value, before + 1);
-                },
-                "INCR",
-                counter);
+        callers.ask(client, "INCR " + counter, reply -> {
+            if (reply instanceof Reply.Int(long value)) check(counter, "an increment", value, before + 1);
+        });
     }
 
     private void read(NodeClient client, String counter, String level) {
         long before = level.equals("linearizable") ? least.getOrDefault(counter, 0L) : 0;
-        callers.ask(
-                client,
-                reply -> {
-                    if (!(reply instanceof Reply.Error))
-                        check(counter, "a read at " + level, Replies.number(reply), before);
-                },
-                "AT",
-                level,
-                "GET",
-                counter);
+        callers.ask(client, "AT " + level + " GET " + counter, reply -> {
+            if (!(reply instanceof Reply.Error)) check(counter, "a read at " + level, Replies.number(reply), before);
+        });
     }
 
     private void check(String counter, String what, long value, long min) {
@@ -201,11 +191,6 @@ final class RegionWorkload implements ClusterWorkload {
                         run.violate(node + " misses " + key + " at local_quorum");
                 })
                 .send("AT local_quorum " + (isWrite ? "SET " + key + " v" : "GET " + key));
-    }
-
-    @Override
-    public long operationCount() {
-        return callers.count();
     }
 
     @Override

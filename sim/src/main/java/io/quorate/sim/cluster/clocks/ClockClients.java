@@ -59,13 +59,9 @@ final class ClockClients {
     private void create(NodeClient client) {
         calls.ask(
                 client,
+                "TABLE CREATE leased reads=lease once=1d",
                 reply -> isCreated |=
-                        reply.equals(Reply.OK) || Replies.toString(reply).contains("already"),
-                "TABLE",
-                "CREATE",
-                "leased",
-                "reads=lease",
-                "once=1d");
+                        reply.equals(Reply.OK) || Replies.toString(reply).contains("already"));
     }
 
     private void useRegister(NodeClient client, int number) {
@@ -75,46 +71,30 @@ final class ClockClients {
         String value = "v" + ++lastValue;
         Invocation<Register.Operation> invocation =
                 history.invoke(number, key, isRead ? new Register.Read() : new Register.Write(value));
-        calls.ask(
-                client,
-                reply -> {
-                    if (Callers.isError(reply, "UNCERTAIN")) history.unknown(invocation);
-                    else if (reply instanceof Reply.Error) history.fail(invocation);
-                    else if (isRead) history.complete(invocation, new Register.Found(Replies.value(reply)));
-                    else history.complete(invocation, new Register.Done());
-                },
-                isRead ? new String[] {"GET", key} : new String[] {"SET", key, value});
+        calls.ask(client, isRead ? "GET " + key : "SET " + key + " " + value, reply -> {
+            if (Callers.isError(reply, "UNCERTAIN")) history.unknown(invocation);
+            else if (reply instanceof Reply.Error) history.fail(invocation);
+            else if (isRead) history.complete(invocation, new Register.Found(Replies.value(reply)));
+            else history.complete(invocation, new Register.Done());
+        });
     }
 
     private void lock(NodeClient client) {
-        calls.ask(
-                client,
-                reply -> {
-                    if (!(reply instanceof Reply.Int(long next))) return;
-                    if (next <= token) run.violate("the fencing token " + next + " follows " + token);
-                    formerToken = token;
-                    token = next;
-                },
-                "LOCK",
-                "{job}lock",
-                "300");
+        calls.ask(client, "LOCK {job}lock 300", reply -> {
+            if (!(reply instanceof Reply.Int(long next))) return;
+            if (next <= token) run.violate("the fencing token " + next + " follows " + token);
+            formerToken = token;
+            token = next;
+        });
     }
 
     private void writeFenced(NodeClient client) {
         long old = formerToken;
         if (old == 0) return;
-        calls.ask(
-                client,
-                reply -> {
-                    if (Callers.isError(reply, "FENCED")) run.count(FENCED);
-                    else if (reply.equals(Reply.OK)) run.violate("a write with the old token " + old + " is applied");
-                },
-                "FENCED",
-                "{job}lock",
-                Long.toString(old),
-                "SET",
-                "{job}total",
-                "late");
+        calls.ask(client, "FENCED {job}lock " + old + " SET {job}total late", reply -> {
+            if (Callers.isError(reply, "FENCED")) run.count(FENCED);
+            else if (reply.equals(Reply.OK)) run.violate("a write with the old token " + old + " is applied");
+        });
     }
 
     /// Repeats each increment with its token until it is answered, and now and then an earlier one.
@@ -124,18 +104,12 @@ final class ClockClients {
             return;
         }
         long expected = sum > 0 && chance.oneIn(4) ? chance.between(1, sum) : sum + 1;
-        calls.ask(
-                client,
-                reply -> {
-                    if (Callers.isError(reply, "UNCERTAIN")) run.count(RETRIED);
-                    if (!(reply instanceof Reply.Int(long got))) return;
-                    if (got != expected) run.violate("increment " + expected + " under ONCE answers " + got);
-                    sum = Math.max(sum, got);
-                },
-                "ONCE",
-                "increment-" + expected,
-                "INCR",
-                "leased:sum");
+        calls.ask(client, "ONCE increment-" + expected + " INCR leased:sum", reply -> {
+            if (Callers.isError(reply, "UNCERTAIN")) run.count(RETRIED);
+            if (!(reply instanceof Reply.Int(long got))) return;
+            if (got != expected) run.violate("increment " + expected + " under ONCE answers " + got);
+            sum = Math.max(sum, got);
+        });
     }
 
     /// The first wrong reply about a register; empty if all can be explained.

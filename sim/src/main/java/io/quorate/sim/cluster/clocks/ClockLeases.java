@@ -52,7 +52,7 @@ final class ClockLeases {
     private void lock(NodeClient client) {
         long sentNanos = run.nowNanos();
         long reigns = reignCount;
-        calls.ask(client, reply -> take(reply, sentNanos, reigns), "LOCK", "lease" + lockNumber, "" + LEASE_MILLIS);
+        calls.ask(client, "LOCK lease" + lockNumber + " " + LEASE_MILLIS, reply -> take(reply, sentNanos, reigns));
     }
 
     private void take(Reply reply, long sentNanos, long reigns) {

@@ -40,6 +40,7 @@ final class ClockWorkload implements ClusterWorkload {
         leases = new ClockLeases(run, calls, faults);
         outvoted = new OutvotedClock(run, calls);
         run.onServing((_, _) -> leases.reignBegan());
+        run.countOperations(calls::count);
     }
 
     @Override
@@ -51,11 +52,6 @@ final class ClockWorkload implements ClusterWorkload {
             faults.begin();
             leases.begin();
         }
-    }
-
-    @Override
-    public long operationCount() {
-        return calls.count();
     }
 
     @Override

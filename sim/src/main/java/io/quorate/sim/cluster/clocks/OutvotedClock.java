@@ -56,16 +56,16 @@ final class OutvotedClock {
     private void work(NodeClient client) {
         String key = chance.oneOf(KEYS);
         if (!isCreated) create(client);
-        else if (chance.oneIn(3)) calls.ask(client, _ -> {}, "AT", "eventual", "GET", key);
-        else if (chance.oneIn(4)) calls.ask(client, _ -> {}, "DEL", key);
-        else calls.ask(client, _ -> {}, "SET", key, "v", "PX", "500");
+        else if (chance.oneIn(3)) calls.ask(client, "AT eventual GET " + key, _ -> {});
+        else if (chance.oneIn(4)) calls.ask(client, "DEL " + key, _ -> {});
+        else calls.ask(client, "SET " + key + " v PX 500", _ -> {});
     }
 
     private void create(NodeClient client) {
         calls.ask(
                 client,
-                reply -> isCreated |= reply.equals(Reply.OK) || reply.toString().contains("already"),
-                "TABLE CREATE loose replication=quorum r=2 w=2 conflict=lww".split(" ", -1));
+                "TABLE CREATE loose replication=quorum r=2 w=2 conflict=lww",
+                reply -> isCreated |= reply.equals(Reply.OK) || reply.toString().contains("already"));
     }
 
     // ---- The storm ----
@@ -166,6 +166,6 @@ final class OutvotedClock {
     }
 
     private void pass(int seconds) {
-        run.runUntil(run.nowNanos() + seconds * SECOND_NANOS);
+        run.pass(seconds * SECOND_NANOS);
     }
 }

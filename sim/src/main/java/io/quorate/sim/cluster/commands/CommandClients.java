@@ -55,16 +55,17 @@ final class CommandClients {
         int clientCount = 2 + chance.below(4);
         long meanThinkNanos = (long) clientCount * partitioning.count() * 1_000_000_000L / BURSTS_PER_SECOND;
         for (int i = 0; i < partitioning.count(); i++) {
-            var workload = Workload.ofOneSlot(chance.split(), run.trace(), run.time());
+            var workload = Workload.ofCluster(chance.split(), run.trace(), run.time());
             groups.add(group(workload, clientCount, tagOf(partitioning, i), meanThinkNanos));
         }
         if (kind == Connection.Kind.PLAIN) {
-            var workload = Workload.ofAllSlots(chance.split(), run.trace(), run.time());
+            var workload = Workload.ofCluster(chance.split(), run.trace(), run.time());
             groups.add(group(workload, 2, "", meanThinkNanos));
         }
     }
 
     private Group group(Workload workload, int clientCount, String tag, long meanThinkNanos) {
+        run.countOperations(workload::operationCount);
         List<CommandClient> clients = new ArrayList<>();
         int database = kind == Connection.Kind.DIRECT || groups.size() % 2 == 0 ? firstDatabase : DATABASE;
         for (int number = 0; number < clientCount; number++) {
@@ -87,12 +88,6 @@ final class CommandClients {
         for (Group group : groups) {
             group.clients().forEach(client -> run.after(chance.between(0, withinNanos), client::act));
         }
-    }
-
-    long operationCount() {
-        return groups.stream()
-                .mapToLong(group -> group.workload().operationCount())
-                .sum();
     }
 
     /// No client writes to a partition for a while.

@@ -106,11 +106,6 @@ final class CommandCluster implements ClusterRun.Scenario<NodeProcess> {
         new StoreFaults(run).begin();
     }
 
-    @Override
-    public long operationCount() {
-        return clients.operationCount();
-    }
-
     // ---- The calm ----
 
     @Override
@@ -130,9 +125,9 @@ final class CommandCluster implements ClusterRun.Scenario<NodeProcess> {
 
     @Override
     public void check() {
-        run.runUntil(run.nowNanos() + SETTLE_NANOS);
+        run.pass(SETTLE_NANOS);
         clients.readAll(partition -> authority.current(partition).leader().node(), RECOVERY_NANOS_MAX);
-        run.runUntil(run.nowNanos() + SETTLE_NANOS);
+        run.pass(SETTLE_NANOS);
         workers.check();
         waiters.check();
         // A key that expires just now may still exist on some nodes, and its elements are deleted after it.

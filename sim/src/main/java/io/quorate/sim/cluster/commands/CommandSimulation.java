@@ -1,11 +1,8 @@
 package io.quorate.sim.cluster.commands;
 
 import io.quorate.core.rule.Rule;
-import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.harness.ClusterRun;
-import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Plan;
-import io.quorate.sim.run.SeedResult;
 import java.util.List;
 
 /// Runs seeds of a cluster whose nodes run the real commands.
@@ -91,11 +88,7 @@ public final class CommandSimulation {
             Rule.LOST_CHANGE_DROPS_ALL,
             Rule.EARLY_DROP_IS_REPEATED);
 
-    public static final Plan PLAN = new Plan(RULES, RARE_EVENTS, CommandSimulation::run);
+    public static final Plan PLAN = new Plan(RULES, RARE_EVENTS, ClusterRun.runner(CommandCluster::new));
 
     private CommandSimulation() {}
-
-    private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<NodeProcess>(seed, rules, CommandCluster::new).run();
-    }
 }

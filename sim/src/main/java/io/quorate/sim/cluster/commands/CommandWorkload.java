@@ -62,11 +62,6 @@ public final class CommandWorkload implements ClusterWorkload {
     }
 
     @Override
-    public long operationCount() {
-        return clients.operationCount();
-    }
-
-    @Override
     public void check() {
         clients.readAll(_ -> run.fleet().any(run.chance()), PATIENCE_NANOS);
         if (run.isClean()) clients.verdict().ifPresent(run::violate);

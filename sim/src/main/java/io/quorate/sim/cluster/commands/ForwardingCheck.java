@@ -26,7 +26,7 @@ record ForwardingCheck(ClusterRun<NodeProcess> run, Partitioning partitioning) {
                 while (run.isClean() && !succeeds(node, partition)) {
                     if (run.nowNanos() > until)
                         run.violate(node + " does not reach partition " + partition + " in the calm");
-                    run.runUntil(run.nowNanos() + RETRY_NANOS);
+                    run.pass(RETRY_NANOS);
                 }
             }
         }

@@ -242,7 +242,7 @@ public final class SimAuthority<P extends AssignedProcess> {
                             .filter(node -> !current(number).replicas().contains(node))
                             .toList());
             boolean _ = run.await(() -> isServing(number), nanosMax);
-            run.runUntil(run.nowNanos() + LOOK_NANOS); // the followers learn that it is committed
+            run.pass(LOOK_NANOS); // the followers learn that it is committed
             meanwhile.run();
             var rebuilt = new Assignment(
                     Lineage.after(current(number).epoch()), incarnation(survivor), List.of(survivor), others);

@@ -1,7 +1,6 @@
-/// The control plane of a simulated cluster.
+/// A stand-in for the control plane.
 ///
-/// [ControlPlaneView] shows the decisions of the real one. [SimAuthority] decides in its place, as badly as the rules
-/// allow.
+/// Begin at [SimAuthority], which decides as badly as the rules allow.
 ///
 /// May use `cluster.harness`, `core`, `fault`, `machine`, `run`.
 @NullMarked

@@ -7,7 +7,6 @@ import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.control.placement.Outage;
 import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.identity.NodeId;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.harness.SimNode;
@@ -40,7 +39,6 @@ public final class Ailments implements ClusterWorkload {
 
     private final ClusterRun<NodeProcess> run;
     private final NodeCluster cluster;
-    private final ControlPlaneView<NodeProcess> view;
     private final Chance chance;
     private final boolean losesFolders;
     private final boolean isGrave;
@@ -60,7 +58,6 @@ public final class Ailments implements ClusterWorkload {
         this.run = run;
         this.cluster = cluster;
         this.losesFolders = losesFolders;
-        view = new ControlPlaneView<>(run.fleet());
         chance = run.chance().split();
         repairAfterMillis = chance.between(500, 4_000);
         cluster.goneIf(node -> down.contains(node.id()));
@@ -82,12 +79,8 @@ public final class Ailments implements ClusterWorkload {
         if (losesFolders && chance.oneIn(3)) run.after(nanos, () -> damage(victim));
         else run.after(nanos, () -> kill(victim, chance.between(8 * SECOND, 16 * SECOND)));
         long slowNanos = chance.oneIn(2) ? nanos : chance.between(8 * SECOND, 20 * SECOND);
-        Consumer<NodeProcess> pace = process -> process.shards()
-                .forEach(shard -> shard.runtime()
-                        .loads()
-                        .follow(
-                                () -> run.isOpen() && run.nowNanos() > slowNanos ? SLOW_BYTES_A_SECOND : 0,
-                                () -> Long.MAX_VALUE));
+        Consumer<NodeProcess> pace = process ->
+                process.limitMoves(() -> run.isOpen() && run.nowNanos() > slowNanos ? SLOW_BYTES_A_SECOND : 0);
         run.fleet().processes().forEach(pace);
         run.onStart(pace);
     }
@@ -114,7 +107,7 @@ public final class Ailments implements ClusterWorkload {
     private void look() {
         if (hasEnded) return;
         run.after(LOOK_NANOS, this::look);
-        Metadata now = view.newest();
+        Metadata now = run.metadata();
         if (now.members().repairAfterMillis().isEmpty()) propose(new Change.RepairTimeSet(repairAfterMillis));
         now.leaderless().forEach((_, seating) -> {
             if (!seating.absent().isEmpty()) run.count(ABSENT);
@@ -193,12 +186,10 @@ public final class Ailments implements ClusterWorkload {
 
     /// A node that returns learns that its leaderless replicas have been replaced, and then reaches none of them.
     private void hinderHandOver(NodeId node) {
-        run.after(
+        run.hold(
                 HEARD_NANOS,
-                run.fleet()
-                        .network()
-                        .hold(message -> message.protocol() == WireMessage.Protocol.QUORUM
-                                && message.from().equals(node)));
+                message -> message.protocol() == WireMessage.Protocol.QUORUM
+                        && message.from().equals(node));
         run.after(HEARD_NANOS, () -> {
             if (run.isOpen()) run.fleet().cutOff(node, true, true);
         });

@@ -9,7 +9,6 @@ import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.admin.MemberRequests;
 import io.quorate.core.rule.Rules;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.harness.SimNode;
@@ -35,7 +34,6 @@ public final class Operator implements ClusterWorkload {
     private static final int MEMBERS_MIN = 3;
 
     private final ClusterRun<NodeProcess> run;
-    private final ControlPlaneView<NodeProcess> view;
     private final NodeCluster cluster;
     private final Rules rules;
     private final boolean losesFolders;
@@ -53,7 +51,6 @@ public final class Operator implements ClusterWorkload {
     public Operator(ClusterRun<NodeProcess> run, NodeCluster cluster, Rules rules, boolean losesFolders) {
         this.run = run;
         this.cluster = cluster;
-        view = new ControlPlaneView<>(run.fleet());
         this.rules = rules;
         this.losesFolders = losesFolders;
         chance = run.chance().split();
@@ -74,7 +71,7 @@ public final class Operator implements ClusterWorkload {
 
     private void stopRemoved() {
         for (SimNode<NodeProcess> node : List.copyOf(run.fleet().nodes())) {
-            if (!is(view.newest(), node.id(), Member.State.REMOVED)) continue;
+            if (!is(run.metadata(), node.id(), Member.State.REMOVED)) continue;
             run.count(REMOVED);
             gone.add(node.id());
             node.kill();
@@ -99,7 +96,7 @@ public final class Operator implements ClusterWorkload {
     }
 
     private void look() {
-        Metadata metadata = view.newest();
+        Metadata metadata = run.metadata();
         // Proposals may get lost, so all are repeated, in the calm, too.
         for (NodeId node : gone) {
             boolean isForced =
@@ -141,7 +138,7 @@ public final class Operator implements ClusterWorkload {
 
     /// Makes replicas move: a node joins, replaces another one, or leaves.
     public void move() {
-        Metadata metadata = view.newest();
+        Metadata metadata = run.metadata();
         List<NodeId> members =
                 metadata.members().takingPart().stream().map(Member::id).toList();
         NodeId member = chance.oneOf(members);

@@ -6,7 +6,6 @@ import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.transport.ControlMessage;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.harness.Draws;
@@ -88,7 +87,7 @@ public final class RollingUpgrade implements ClusterWorkload {
 
     private void upgrade(SimNode<NodeProcess> node) {
         if (run.level(node.id()) == FeatureLevel.CURRENT) return;
-        Metadata newest = new ControlPlaneView<>(run.fleet()).newest();
+        Metadata newest = run.metadata();
         // An outdated cluster is raised without the silent nodes that its metadata show with an older release.
         boolean isForced = newest.members().level() < FeatureLevel.PREVIOUS;
         if (newest.level() > run.level(node.id()) && newest.members().isPresent(node.id()) && !isForced) {

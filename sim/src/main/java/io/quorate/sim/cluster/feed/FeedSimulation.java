@@ -1,7 +1,6 @@
 package io.quorate.sim.cluster.feed;
 
 import io.quorate.core.log.LeaseTerms;
-import io.quorate.core.route.RouteConfig;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.harness.ClusterRun;
@@ -13,12 +12,13 @@ import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.transactions.CommitFaults;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.Plan;
-import io.quorate.sim.run.SeedResult;
 import java.util.List;
 import java.util.stream.Stream;
 
 /// Runs seeds of a cluster with a change feed, whose table splits and moves under faults.
 public final class FeedSimulation {
+    private static final long STORM_NANOS_MIN = 30_000_000_000L;
+
     private static final List<String> RARE_EVENTS = Stream.concat(
                     Stream.of(FeedWorkload.SCANNED, Reshaping.SPLIT, Reshaping.RELOCATED),
                     Stream.of("put", "patch", "changed", "del", "expired", "flush")
@@ -26,7 +26,8 @@ public final class FeedSimulation {
             .toList();
 
     /// Stories test the rules that need a rare order of events.
-    public static final Plan PLAN = new Plan(Rule.of(Rule.Part.FEED), RARE_EVENTS, FeedSimulation::run)
+    public static final Plan PLAN = new Plan(
+                    Rule.of(Rule.Part.FEED), RARE_EVENTS, ClusterRun.runner(FeedSimulation::cluster, STORM_NANOS_MIN))
             .tested(
                     List.of(
                             Rule.EVENTS_OUTLIVE_FLUSH,
@@ -36,34 +37,19 @@ public final class FeedSimulation {
                             Rule.FEED_AWAITS_OLD_HOLDS),
                     "FeedStoryTest.aStoryFailsWithoutItsRule");
 
-    private static final long STORM_NANOS_MIN = 30_000_000_000L;
-
-    /// Time in which a cluster forms, and creates a table.
-    private static final long HEAD_START_NANOS = 4_000_000_000L;
-
     /// Far enough to reorder stamps. Some clocks are then further apart than `max-clock-skew`.
     private static final long WALL_OFF_NANOS_MAX = 300_000_000;
 
     private FeedSimulation() {}
 
-    private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<NodeProcess>(seed, rules, FeedSimulation::cluster).run(STORM_NANOS_MIN, 0);
-    }
-
     private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
         Chance chance = run.chance().split();
         var clocks = new NodeCluster.Clocks(WALL_OFF_NANOS_MAX, true, LeaseTerms.NONE);
-        var cluster = new NodeCluster(
-                        run,
-                        rules,
-                        Draws.founding(chance, Draws.nodeCount(chance), 4),
-                        clocks,
-                        RouteConfig.DEFAULT,
-                        its -> Draws.node(its, clocks.leases()))
+        var cluster = new NodeCluster(run, rules, Draws.founding(chance, Draws.nodeCount(chance), 4), clocks)
                 .with(new Reshaping(run))
                 .with(new Convergence(run))
                 .with(new FeedWorkload(run));
         if (chance.oneIn(2)) cluster.with(new CommitFaults(run));
-        return cluster.with(() -> run.runUntil(HEAD_START_NANOS));
+        return cluster.withHeadStart();
     }
 }

@@ -3,7 +3,6 @@ package io.quorate.sim.cluster.feed;
 import io.quorate.core.command.Reply;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.Callers;
@@ -62,6 +61,7 @@ public final class FeedWorkload implements ClusterWorkload {
         random = new SplittableRandom(chance.next());
         pipelines = new Pipelines(run, error -> error.startsWith("ERR table " + TABLE + " has no change feed"));
         beginsLate = chance.oneIn(2);
+        run.countOperations(pipelines::count);
     }
 
     private static FeedCheck newCheck() {
@@ -88,25 +88,15 @@ public final class FeedWorkload implements ClusterWorkload {
         });
     }
 
-    @Override
-    public long operationCount() {
-        return pipelines.count();
-    }
-
     private void turnOn() {
         var callers = new Callers(run);
         callers.repeat(THINK_NANOS_MAX, client -> {
-            if (!isOn()) callers.ask(client, _ -> {}, "TABLE", "ALTER", TABLE, "changes=365d");
+            if (!isOn()) callers.ask(client, "TABLE ALTER " + TABLE + " changes=365d", _ -> {});
         });
     }
 
     private boolean isOn() {
-        return new ControlPlaneView<>(run.fleet())
-                .newest()
-                .tables()
-                .feeds()
-                .byTable()
-                .containsKey(TABLE);
+        return run.metadata().tables().feeds().byTable().containsKey(TABLE);
     }
 
     private void write(Runnable done) {

@@ -12,11 +12,15 @@ import io.quorate.core.log.Assignment;
 import io.quorate.core.log.Entry;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
+import io.quorate.core.store.WriteSet;
+import io.quorate.core.wire.ByteSource;
 import io.quorate.sim.cluster.check.LogOracle;
 import io.quorate.sim.fault.FaultPoints;
+import io.quorate.sim.fault.WireMessage;
 import io.quorate.sim.machine.SimClocks;
 import io.quorate.sim.machine.SimDisk;
 import io.quorate.sim.run.Chance;
+import io.quorate.sim.run.Plan;
 import io.quorate.sim.run.Run;
 import io.quorate.sim.run.SeedResult;
 import io.quorate.sim.run.Trace;
@@ -32,6 +36,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// A run of a cluster with its nodes and faults, all drawn from one seed.
@@ -40,14 +45,11 @@ import java.util.stream.Stream;
 /// the outcome is checked against the guarantees. The [Scenario] provides the clients, the leaders and the checks.
 ///
 /// @param <P> the processes of the nodes
-public final class ClusterRun<P extends SimProcess> implements Surroundings {
+public final class ClusterRun<P extends SimProcess> {
     /// The part of a run that differs from scenario to scenario.
     public interface Scenario<P extends SimProcess> {
         /// Begins the storm, with all activity but the [Nemesis]. The nodes have been started.
         void begin();
-
-        /// Number of operations that the clients have sent.
-        long operationCount();
 
         /// The storm is over: no more faults. Nodes that are down are started next.
         default void calm() {}
@@ -61,18 +63,22 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         /// Reads every key and checks all replicas, once the cluster serves; reports violations to the run.
         void check();
 
-        /// The first wrong reply to a client; empty if all can be explained.
-        Optional<String> verdict();
+        /// The first wrong reply to a client, unless [#check] has judged the replies; empty if all can be explained.
+        default Optional<String> verdict() {
+            return Optional.empty();
+        }
 
         // ---- Requests during a fault ----
 
         /// All clients ask for one key at once.
-        void rush();
+        default void rush() {}
 
         /// Unseats a leader that does not hear of it, while clients ask both.
         ///
         /// @return the deposed leader; empty if there is none
-        Optional<SimNode<P>> usurp();
+        default Optional<SimNode<P>> usurp() {
+            return Optional.empty();
+        }
 
         /// Cuts off a leader that holds a lease and lets another node take over, while clients ask both. Does
         /// nothing if there are no leases.
@@ -120,7 +126,8 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
     private BiConsumer<PartitionId, Entry> onCommit = (_, _) -> {};
     private BiConsumer<PartitionId, Assignment> onServing = (_, _) -> {};
     private BiConsumer<Metadata, Metadata> onMetadata = (_, _) -> {};
-    private Metadata metadata = Metadata.EMPTY;
+    private Metadata lastChanged = Metadata.EMPTY;
+    private final List<LongSupplier> operationCounts = new ArrayList<>();
     private Consumer<P> onStart = _ -> {};
     private final List<Consumer<P>> onEnd = new ArrayList<>();
     private final Scenario<P> scenario;
@@ -153,6 +160,17 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         this(seed, run -> scenarios.apply(run, run.faults().in(rules)));
     }
 
+    /// Runs each seed with a scenario of its own.
+    public static <P extends SimProcess> Plan.Runner runner(BiFunction<ClusterRun<P>, Rules, Scenario<P>> scenarios) {
+        return (seed, rules) -> new ClusterRun<>(seed, rules, scenarios).run();
+    }
+
+    /// As above, with a storm of another least time, however few operations it has.
+    public static <P extends SimProcess> Plan.Runner runner(
+            BiFunction<ClusterRun<P>, Rules, Scenario<P>> scenarios, long stormNanosMin) {
+        return (seed, rules) -> new ClusterRun<>(seed, rules, scenarios).run(stormNanosMin, 0);
+    }
+
     public SeedResult run() {
         return run(STORM_NANOS_MIN, OPERATIONS_MIN);
     }
@@ -171,7 +189,7 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
                 run.violation(),
                 run.trace().hash(),
                 run.nowNanos(),
-                scenario.operationCount(),
+                operationCount(),
                 nemesis.faultCount(),
                 run.trace().counts());
     }
@@ -183,12 +201,12 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         fleet.network().beginReplays();
         long end = chance.between(nanosMin, nanosMin + nanosMin / 4);
         long lastOperationNanos = end;
-        while (isClean() && (nowNanos() < end || scenario.operationCount() < operationsMin)) {
-            long before = scenario.operationCount();
+        while (isClean() && (nowNanos() < end || operationCount() < operationsMin)) {
+            long before = operationCount();
             runUntil(nowNanos() + 1_000_000_000);
-            if (scenario.operationCount() > before) lastOperationNanos = Math.max(end, nowNanos());
+            if (operationCount() > before) lastOperationNanos = Math.max(end, nowNanos());
             if (nowNanos() > lastOperationNanos + PATIENCE_NANOS) {
-                violate("the clients have sent only " + scenario.operationCount() + " operations");
+                violate("the clients have sent only " + operationCount() + " operations");
             }
         }
         isOpen = false;
@@ -238,8 +256,26 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         return faults;
     }
 
+    /// The newest metadata that any running process has.
+    public Metadata metadata() {
+        Metadata newest = Metadata.EMPTY;
+        for (SimNode<P> node : fleet.nodes()) {
+            Metadata known = node.process().map(SimProcess::metadata).orElse(Metadata.EMPTY);
+            if (known.index() > newest.index()) newest = known;
+        }
+        return newest;
+    }
+
+    /// Adds a count of operations that clients have sent, which count towards the least size of the run.
+    public void countOperations(LongSupplier count) {
+        operationCounts.add(count);
+    }
+
+    private long operationCount() {
+        return operationCounts.stream().mapToLong(LongSupplier::getAsLong).sum();
+    }
+
     /// True while the storm lasts and clients send requests.
-    @Override
     public boolean isOpen() {
         return isOpen;
     }
@@ -278,6 +314,20 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
 
     public void runUntil(long nanos) {
         run.runUntil(nanos);
+    }
+
+    public void pass(long nanos) {
+        run.pass(nanos);
+    }
+
+    /// Holds some messages back for a time.
+    public void hold(long nanos, Predicate<WireMessage> which) {
+        after(nanos, fleet.network().hold(which));
+    }
+
+    /// Lets time pass until a condition holds; a violation if the cluster takes too long for that.
+    public void expect(BooleanSupplier isSo, String otherwise) {
+        if (!await(isSo, ClusterWorkload.PATIENCE_NANOS)) violate(otherwise);
     }
 
     /// Lets time pass until a condition holds.
@@ -371,7 +421,7 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         hasAmpleBuffers = true;
     }
 
-    @Override
+    /// True if nodes have buffers that are not drawn, and never in the way.
     public boolean hasAmpleBuffers() {
         return hasAmpleBuffers;
     }
@@ -381,7 +431,7 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         types = others;
     }
 
-    @Override
+    /// The types of values that the nodes have.
     public ValueTypes types() {
         return types;
     }
@@ -406,12 +456,12 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
 
     // ---- Callbacks of the processes ----
 
-    @Override
+    /// The number of shards of a process that starts now.
     public int shardCount() {
         return Math.max(1, shardCount);
     }
 
-    @Override
+    /// How often all nodes have been given new addresses.
     public int moveCount() {
         return moveCount;
     }
@@ -421,42 +471,41 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         namesakes.put(node, former);
     }
 
-    @Override
+    /// The node whose name a node has.
     public NodeId namesake(NodeId node) {
         return namesakes.getOrDefault(node, node);
     }
 
-    @Override
+    /// The region of a node; empty for none.
     public String region(NodeId node) {
         return fleet.network().regionOf(node);
     }
 
-    @Override
+    /// As [#level], but 0 while the node is down.
     public int runningLevel(NodeId node) {
         return fleet.find(node).filter(SimNode::isUp).isPresent() ? level(node) : 0;
     }
 
-    @Override
+    /// The feature level of the program that is installed on a node.
     public int level(NodeId node) {
         return levels.getOrDefault(node, FeatureLevel.CURRENT);
     }
 
-    @Override
     public void send(NodeId from, NodeId to, byte[] frame) {
         fleet.network().send(from, to, frame);
     }
 
-    @Override
+    /// False if a node is known to have confirmed no reads of a leader since a moment.
     public boolean hasConfirmed(NodeId node, NodeId leader, long sinceNanos) {
         return fleet.network().audit().confirmedNanos(node, leader) >= sinceNanos;
     }
 
-    @Override
+    /// As [#hasConfirmed], for confirmations that grant a lease.
     public boolean hasGranted(NodeId node, NodeId leader, long sinceNanos) {
         return fleet.network().audit().grantedNanos(node, leader) >= sinceNanos;
     }
 
-    @Override
+    /// A process's disk or store has failed: the process ends.
     public void failed(ProcessId process) {
         fleet.find(process.node()).ifPresent(node -> {
             if (!node.isUp() || !node.incarnation().equals(process)) return;
@@ -466,7 +515,9 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         });
     }
 
-    @Override
+    /// The record of a partition, which checks the partition's replicas.
+    ///
+    /// @param partition the partition's number
     public LogOracle oracle(int partition) {
         return oracles.computeIfAbsent(partition, code -> {
             var oracle = new LogOracle(PartitionId.of(code), run.trace(), this::violate);
@@ -480,6 +531,19 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         onCommit = onCommit.andThen(then);
     }
 
+    /// Takes a committed entry with writes.
+    public interface Writes {
+        void committed(PartitionId partition, Entry entry, WriteSet writes);
+    }
+
+    /// As [#onCommit], for the entries that change rows.
+    public void onWrites(Writes then) {
+        onCommit((partition, entry) -> {
+            if (partition.equals(PartitionId.SYSTEM) || entry.kind() != Entry.Kind.EFFECTS) return;
+            then.committed(partition, entry, WriteSet.decode(new ByteSource(entry.payload())));
+        });
+    }
+
     /// Adds a receiver of each leader that begins to serve.
     public void onServing(BiConsumer<PartitionId, Assignment> then) {
         onServing = onServing.andThen(then);
@@ -490,10 +554,10 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         onMetadata = onMetadata.andThen(then);
     }
 
-    @Override
+    /// A shard has new metadata.
     public void changed(Metadata after) {
-        Metadata before = metadata;
-        if (after.index() > before.index()) metadata = after;
+        Metadata before = lastChanged;
+        if (after.index() > before.index()) lastChanged = after;
         if (after.index() == before.index() + 1) onMetadata.accept(before, after);
     }
 
@@ -511,29 +575,28 @@ public final class ClusterRun<P extends SimProcess> implements Surroundings {
         List.copyOf(onEnd).forEach(then -> then.accept(process));
     }
 
-    @Override
+    /// A replica serves as leader from now on.
     public void serving(int partition, Assignment assignment) {
         count("a takeover is complete");
         scenario.serving(partition, assignment);
         onServing.accept(PartitionId.of(partition), assignment);
     }
 
-    @Override
+    /// A replica has received the first piece of a snapshot.
     public void snapshotBegins(int partition) {
         scenario.snapshotBegins(partition);
     }
 
-    @Override
+    /// A replica has switched to the state of a snapshot, and has applied nothing since.
     public void switchedIn(int partition, NodeId node) {
         scenario.switchedIn(partition, node);
     }
 
-    @Override
+    /// Counts a rare event.
     public void count(String rare) {
         run.count(rare);
     }
 
-    @Override
     public long nowNanos() {
         return run.nowNanos();
     }

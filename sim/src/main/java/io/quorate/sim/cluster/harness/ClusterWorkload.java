@@ -12,11 +12,6 @@ public interface ClusterWorkload {
     /// Checks the outcome, once all faults are over and the cluster serves. May let time pass.
     default void check() {}
 
-    /// Number of operations that count towards the least size of a run.
-    default long operationCount() {
-        return 0;
-    }
-
     /// Sends requests at once, because a fault is about to strike.
     default void rush() {}
 }

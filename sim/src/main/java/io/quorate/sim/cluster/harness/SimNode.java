@@ -18,14 +18,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param <P> the node's processes
 public final class SimNode<P extends SimProcess> {
-    /// Starts a process.
-    public interface Start<P extends SimProcess> {
-        /// @throws DamagedLogException never while the simulated disk keeps what it has synced
-        P start(ProcessId self, Life life, Machine machine) throws DamagedLogException;
-    }
 
     /// The program that a node runs.
-    public interface Program<P extends SimProcess> extends Start<P> {
+    public interface Program<P extends SimProcess> {
+        /// @throws DamagedLogException never while the simulated disk keeps what it has synced
+        P start(ProcessId self, Life life, Machine machine) throws DamagedLogException;
+
         /// A process of the node has ended.
         ///
         /// @param losesPower true if the machine lost its power, and with it what was not synced
@@ -33,23 +31,6 @@ public final class SimNode<P extends SimProcess> {
 
         /// Everything that the node's processes left on the disks is lost.
         default void losesFolder() {}
-
-        /// A program that keeps nothing between two processes.
-        ///
-        /// @param ended takes each process that has ended
-        static <P extends SimProcess> Program<P> of(Start<P> start, Consumer<P> ended) {
-            return new Program<>() {
-                @Override
-                public P start(ProcessId self, Life life, Machine machine) throws DamagedLogException {
-                    return start.start(self, life, machine);
-                }
-
-                @Override
-                public void ended(P process, boolean losesPower) {
-                    ended.accept(process);
-                }
-            };
-        }
     }
 
     private final VirtualTime time;

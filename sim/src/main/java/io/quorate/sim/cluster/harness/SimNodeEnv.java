@@ -8,7 +8,7 @@ import io.quorate.sim.machine.Life;
 import io.quorate.sim.machine.SimClocks;
 
 /// The environment of a node's real code: its simulated machine and the run around it.
-public record SimNodeEnv(ProcessId self, Life life, SimClocks clocks, Surroundings around, Worker worker)
+public record SimNodeEnv(ProcessId self, Life life, SimClocks clocks, ClusterRun<?> around, Worker worker)
         implements NodeEnv {
     /// Time for which a turn gathers messages.
     private static final long TURN_NANOS = 20_000;
@@ -27,7 +27,7 @@ public record SimNodeEnv(ProcessId self, Life life, SimClocks clocks, Surroundin
         default void sent(int bytes) {}
     }
 
-    public SimNodeEnv(ProcessId self, Life life, SimClocks clocks, Surroundings around) {
+    public SimNodeEnv(ProcessId self, Life life, SimClocks clocks, ClusterRun<?> around) {
         this(self, life, clocks, around, Worker.FREE);
     }
 

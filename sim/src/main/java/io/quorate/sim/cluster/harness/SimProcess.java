@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster.harness;
 
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.sim.machine.Life;
@@ -15,6 +16,11 @@ public interface SimProcess {
 
     default Life life() {
         return env().life();
+    }
+
+    /// The metadata of the real control plane, as far as this process knows them.
+    default Metadata metadata() {
+        return Metadata.EMPTY;
     }
 
     /// The machine of another node has said that a process is gone.

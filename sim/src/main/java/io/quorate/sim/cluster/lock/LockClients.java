@@ -60,6 +60,7 @@ public final class LockClients implements ClusterWorkload {
         run.onStart(process -> process.shards()
                 .forEach(shard -> shard.onWrite(writes -> log.executed(writes, lock -> waitingEpoch(shard, lock)))));
         chance = run.chance().split();
+        run.countOperations(() -> operationCount);
     }
 
     /// Creates the table. Then the clients begin.
@@ -70,7 +71,7 @@ public final class LockClients implements ClusterWorkload {
 
     private void created(Optional<Reply> reply) {
         String text = reply.map(Replies::toString).orElse("");
-        isCreated = text.equals("+OK") || text.contains("already") && NodeCluster.isOpen(run.fleet(), "j");
+        isCreated = text.equals("+OK") || text.contains("already") && NodeCluster.isOpen(run, "j");
         if (!isCreated) {
             begin();
             return;
@@ -96,11 +97,6 @@ public final class LockClients implements ClusterWorkload {
         for (int i = 0; i < 10 && isCreated; i++) {
             run.after(chance.between(0, 40_000_000), () -> lock(Lock.RUSHED, 2, 0, _ -> {}));
         }
-    }
-
-    @Override
-    public long operationCount() {
-        return operationCount;
     }
 
     /// A process has ended, and its connections with it.
@@ -258,13 +254,11 @@ public final class LockClients implements ClusterWorkload {
     /// Takes every lock, when all is at rest. All earlier records are committed then.
     @Override
     public void check() {
-        if (!run.await(() -> isCreated, PATIENCE_NANOS)) run.violate("the table of the locks cannot be created");
+        run.expect(() -> isCreated, "the table of the locks cannot be created");
         for (Lock lock : Lock.values()) {
             long before = tokensOf(lock).last();
             take(lock, before);
-            if (!run.await(() -> tokensOf(lock).last() > before, PATIENCE_NANOS)) {
-                run.violate(lock.key + " cannot be taken in the calm");
-            }
+            run.expect(() -> tokensOf(lock).last() > before, lock.key + " cannot be taken in the calm");
         }
         verdict().ifPresent(run::violate);
     }

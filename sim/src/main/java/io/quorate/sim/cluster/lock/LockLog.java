@@ -9,7 +9,6 @@ import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.time.HybridTime;
-import io.quorate.core.wire.ByteSource;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.node.OwnRecords;
@@ -111,7 +110,7 @@ final class LockLog {
             fencedKeys.put(Key.of(bytes(lock.first)).head(), lock);
             fencedKeys.put(Key.of(bytes(lock.second)).head(), lock);
         }
-        run.onCommit(this::committed);
+        run.onWrites(this::committed);
     }
 
     private static byte[] bytes(String text) {
@@ -137,9 +136,7 @@ final class LockLog {
         }
     }
 
-    private void committed(PartitionId partition, Entry entry) {
-        if (partition.equals(PartitionId.SYSTEM) || entry.kind() != Entry.Kind.EFFECTS) return;
-        WriteSet writes = WriteSet.decode(new ByteSource(entry.payload()));
+    private void committed(PartitionId partition, Entry entry, WriteSet writes) {
         if (!own.has(writes)) {
             moveCounts.merge(partition, 1, Integer::sum);
             return;

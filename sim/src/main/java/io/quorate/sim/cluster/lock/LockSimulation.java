@@ -9,7 +9,6 @@ import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Plan;
-import io.quorate.sim.run.SeedResult;
 import java.util.List;
 
 /// Runs seeds of a cluster whose clients contend for locks, and write under their fences.
@@ -29,13 +28,10 @@ public final class LockSimulation {
             "all keys are flushed",
             "the power of all nodes goes");
 
-    public static final Plan PLAN = new Plan(Rule.of(Rule.Part.LOCK), RARE_EVENTS, LockSimulation::run);
+    public static final Plan PLAN =
+            new Plan(Rule.of(Rule.Part.LOCK), RARE_EVENTS, ClusterRun.runner(LockSimulation::cluster));
 
     private LockSimulation() {}
-
-    private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<NodeProcess>(seed, rules, LockSimulation::cluster).run();
-    }
 
     private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
         boolean areClocksRight = run.seed() % 2 == 0;

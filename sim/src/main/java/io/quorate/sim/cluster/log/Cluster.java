@@ -98,11 +98,6 @@ public final class Cluster implements ClusterRun.Scenario<ReplicaProcess> {
     }
 
     @Override
-    public long operationCount() {
-        return clients.workload().operationCount();
-    }
-
-    @Override
     public void started(SimNode<ReplicaProcess> node) {
         authority.started(node.id());
     }
@@ -133,7 +128,7 @@ public final class Cluster implements ClusterRun.Scenario<ReplicaProcess> {
     @Override
     public void check() {
         clients.readAll(RECOVERY_NANOS_MAX);
-        run.runUntil(run.nowNanos() + SETTLE_NANOS);
+        run.pass(SETTLE_NANOS);
         // A snapshot of many pieces takes longer.
         boolean _ = run.await(this::isEven, RECOVERY_NANOS_MAX);
         if (!run.isClean()) return;

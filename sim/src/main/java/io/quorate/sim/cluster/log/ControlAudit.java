@@ -7,7 +7,6 @@ import io.quorate.core.log.Reign;
 import io.quorate.core.log.Replica;
 import io.quorate.sim.cluster.check.EstablishedSets;
 import io.quorate.sim.cluster.check.LogOracle;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.NodeProcess;
@@ -24,7 +23,6 @@ final class ControlAudit implements ClusterWorkload {
     private record Seen(long committed, long end) {}
 
     private final ClusterRun<NodeProcess> run;
-    private final ControlPlaneView<NodeProcess> view;
     /// Not the run's oracle, which would pass the entries on to checks that expect rows.
     private final LogOracle oracle;
 
@@ -35,7 +33,6 @@ final class ControlAudit implements ClusterWorkload {
 
     ControlAudit(ClusterRun<NodeProcess> run) {
         this.run = run;
-        view = new ControlPlaneView<>(run.fleet());
         oracle = new LogOracle(PartitionId.SYSTEM, run.trace(), run::violate);
         establishedSets = new EstablishedSets(id -> run.oracle(id.code()).committedEpoch());
         run.onEnd(this::ended);
@@ -48,7 +45,7 @@ final class ControlAudit implements ClusterWorkload {
 
     private void look() {
         run.fleet().processes().forEach(this::checkSystem);
-        establishedSets.look(view.newest()).ifPresent(run::violate);
+        establishedSets.look(run.metadata()).ifPresent(run::violate);
         run.after(LOOK_NANOS, this::look);
     }
 
@@ -65,11 +62,11 @@ final class ControlAudit implements ClusterWorkload {
         oracle.leads(process.self(), reign.epoch(), reign.assignment());
         if (reign.epoch() <= controllerEpoch) return;
         controllerEpoch = reign.epoch();
-        view.newest().placements().forEach((_, state) -> countChange(state, "a controller goes"));
+        run.metadata().placements().forEach((_, state) -> countChange(state, "a controller goes"));
     }
 
     private void ended(NodeProcess process) {
-        view.newest().placements().forEach((_, state) -> {
+        run.metadata().placements().forEach((_, state) -> {
             if (state.leader().filter(process.self()::equals).isPresent()) countChange(state, "a leader goes down");
         });
     }

@@ -4,8 +4,6 @@ import io.quorate.core.control.metadata.PartitionState;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.Position;
-import io.quorate.sim.cluster.control.ControlPlaneView;
-import io.quorate.sim.cluster.control.Unfinished;
 import io.quorate.sim.cluster.fault.Operator;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
@@ -13,6 +11,7 @@ import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.cluster.node.Convergence;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.node.Unfinished;
 import io.quorate.sim.run.Chance;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,9 +32,7 @@ final class InterruptedMoves implements ClusterWorkload {
     private static final long LOOK_NANOS = 20_000_000;
 
     private final ClusterRun<NodeProcess> run;
-    private final ControlPlaneView<NodeProcess> view;
     private final Operator operator;
-    private final Unfinished<NodeProcess> unfinished;
     private final Chance chance;
     private final ReturningLearner returning;
     /// Number of changes under way at the last look.
@@ -44,10 +41,8 @@ final class InterruptedMoves implements ClusterWorkload {
     InterruptedMoves(ClusterRun<NodeProcess> run, Operator operator) {
         this.run = run;
         this.operator = operator;
-        view = new ControlPlaneView<>(run.fleet());
-        unfinished = NodeCluster.unfinished(run.fleet());
         chance = run.chance().split();
-        returning = new ReturningLearner(run, view);
+        returning = new ReturningLearner(run);
     }
 
     @Override
@@ -77,16 +72,16 @@ final class InterruptedMoves implements ClusterWorkload {
             if (run.await(() -> !changing().isEmpty(), BEGIN_NANOS_MAX)) {
                 if (chance.oneIn(2)) returning.play(chance.oneIn(2));
                 boolean _ = chance.oneIn(3) || run.await(this::isBeingFilled, FILL_NANOS_MAX);
-                run.runUntil(run.nowNanos() + chance.between(0, chance.oneIn(3) ? 300_000_000 : 30_000_000));
+                run.pass(chance.between(0, chance.oneIn(3) ? 300_000_000 : 30_000_000));
                 strike(chance.oneOf(victims()));
             }
-            unfinished.await(run, Convergence.REST_NANOS_MAX);
+            new Unfinished(run).await(Convergence.REST_NANOS_MAX);
         }
     }
 
     private List<PartitionState> changing() {
         List<PartitionState> changing = new ArrayList<>();
-        view.newest().placements().forEach((_, state) -> {
+        run.metadata().placements().forEach((_, state) -> {
             if (state.isChanging()) changing.add(state);
         });
         return changing;
@@ -95,7 +90,7 @@ final class InterruptedMoves implements ClusterWorkload {
     /// True if a learner has part of the log.
     private boolean isBeingFilled() {
         List<Position> ends = new ArrayList<>();
-        view.newest()
+        run.metadata()
                 .placements()
                 .forEach((id, state) -> state.learner()
                         .flatMap(learner -> returning.end(learner, id))
@@ -110,7 +105,7 @@ final class InterruptedMoves implements ClusterWorkload {
             state.learner().ifPresent(learner -> victims.addAll(List.of(learner, learner, learner)));
             state.leader().map(ProcessId::node).ifPresent(victims::add);
         }
-        view.controller().map(SimNode::id).ifPresent(victims::add);
+        NodeCluster.controller(run).map(SimNode::id).ifPresent(victims::add);
         if (victims.isEmpty()) victims.add(run.fleet().any(chance)); // the change has ended meanwhile
         return victims;
     }

@@ -29,8 +29,8 @@ import io.quorate.core.table.Ack;
 import io.quorate.core.table.Demand;
 import io.quorate.sim.cluster.check.LogOracle;
 import io.quorate.sim.cluster.check.RegisterMachine;
+import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.SimNodeEnv;
-import io.quorate.sim.cluster.harness.Surroundings;
 import io.quorate.sim.fault.ReplicaAudit;
 import io.quorate.sim.machine.Life;
 import io.quorate.sim.machine.SimStateDisk;
@@ -67,7 +67,7 @@ final class PartitionReplica implements Replica.Listener, HostedReplica, Registe
 
     private final ProcessId self;
     private final int code;
-    private final Surroundings surroundings;
+    private final ClusterRun<?> surroundings;
     private final LogOracle oracle;
     private final Replica replica;
     private final @Nullable Election election;

@@ -32,6 +32,7 @@ final class RegisterClients {
         for (int i = 0; i < clientCount; i++) {
             clients.add(new ClusterClient(i, run, workload, meanThinkNanos, chance.split()));
         }
+        run.countOperations(workload::operationCount);
     }
 
     RegisterWorkload workload() {
@@ -55,7 +56,7 @@ final class RegisterClients {
             for (int i = 0; i < 3; i++) {
                 run.after(
                         chance.between(0, 10_000_000),
-                        () -> client.ask(workload.hot(client.number(), dial, key), () -> {}));
+                        () -> client.ask(workload.register(client.number(), dial, key), () -> {}));
             }
         }
     }

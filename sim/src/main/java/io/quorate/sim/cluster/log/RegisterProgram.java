@@ -2,9 +2,9 @@ package io.quorate.sim.cluster.log;
 
 import io.quorate.core.commitlog.DamagedLogException;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Machine;
 import io.quorate.sim.cluster.harness.SimNode;
-import io.quorate.sim.cluster.harness.Surroundings;
 import io.quorate.sim.machine.Life;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,10 +13,10 @@ import java.util.TreeMap;
 /// lost.
 final class RegisterProgram implements SimNode.Program<ReplicaProcess> {
     private final ReplicaProcess.Settings settings;
-    private final Surroundings around;
+    private final ClusterRun<?> around;
     private final Map<Integer, Memory> memories = new TreeMap<>();
 
-    RegisterProgram(ReplicaProcess.Settings settings, Surroundings around) {
+    RegisterProgram(ReplicaProcess.Settings settings, ClusterRun<?> around) {
         this.settings = settings;
         this.around = around;
     }

@@ -8,7 +8,6 @@ import io.quorate.core.log.SnapshotChunk;
 import io.quorate.core.log.Snapshots;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.sim.cluster.check.RegisterMachine;
-import io.quorate.sim.cluster.control.Unfinished;
 import io.quorate.sim.machine.Life;
 import io.quorate.sim.machine.SimStateDisk;
 import java.nio.charset.StandardCharsets;

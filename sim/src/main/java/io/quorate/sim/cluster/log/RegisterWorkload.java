@@ -76,11 +76,6 @@ final class RegisterWorkload {
         return "register:" + dial + ":" + time.nowNanos() / KEY_NANOS + ":" + number;
     }
 
-    /// A random operation on a register that many clients use at once.
-    Task hot(int client, Dial dial, String key) {
-        return register(client, dial, key);
-    }
-
     /// Writes a register.
     Task write(int client, Dial dial, String key) {
         String value = "v" + ++valueCount;
@@ -109,7 +104,8 @@ final class RegisterWorkload {
         return key.charAt(key.length() - 1) % partitionCount;
     }
 
-    private Task register(int client, Dial dial, String key) {
+    /// A random operation on a register.
+    Task register(int client, Dial dial, String key) {
         String value = "v" + ++valueCount;
         Optional<String> seen = Optional.ofNullable(lastSeen.get(key));
         Register.Operation operation = switch (chance.below(8)) {
@@ -192,27 +188,19 @@ final class RegisterWorkload {
         Invocation<O> invocation = history.invoke(client, key, operation);
         int partition = partition(key, partitionCount);
         return new Task(new Request(partition, dial, key, mayWrite, command), new Request.Answer() {
-            private boolean isOver;
-
             @Override
             @SuppressWarnings("unchecked") // a command answers what its operation's model says
             public void applied(Object result) {
-                if (isOver) return;
-                isOver = true;
                 history.complete(invocation, (R) result);
             }
 
             @Override
             public void notApplied(Optional<NodeId> leader) {
-                if (isOver) return;
-                isOver = true;
                 history.fail(invocation);
             }
 
             @Override
             public void uncertain() {
-                if (isOver) return;
-                isOver = true;
                 if (mayWrite) history.unknown(invocation);
                 else history.fail(invocation);
             }

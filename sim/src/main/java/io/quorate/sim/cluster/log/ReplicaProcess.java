@@ -18,9 +18,9 @@ import io.quorate.core.node.host.Hosted;
 import io.quorate.core.node.host.Replicas;
 import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.control.AssignedProcess;
+import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Machine;
 import io.quorate.sim.cluster.harness.SimNodeEnv;
-import io.quorate.sim.cluster.harness.Surroundings;
 import io.quorate.sim.machine.Life;
 import io.quorate.sim.machine.SimStateDisk;
 import java.util.Collections;
@@ -50,7 +50,7 @@ public final class ReplicaProcess implements AssignedProcess {
     private static final long POLL_NANOS = 500_000_000;
 
     private final SimNodeEnv env;
-    private final Surroundings around;
+    private final ClusterRun<?> around;
     private final SimStateDisk stateDisk;
     private final long flushNanos;
     private final int keptRecords;
@@ -58,7 +58,7 @@ public final class ReplicaProcess implements AssignedProcess {
     private final SortedMap<Integer, PartitionReplica> partitions = new TreeMap<>();
 
     /// @throws DamagedLogException never while the simulated disk keeps what it has synced
-    ReplicaProcess(ProcessId self, Life life, Machine machine, Settings settings, Surroundings around)
+    ReplicaProcess(ProcessId self, Life life, Machine machine, Settings settings, ClusterRun<?> around)
             throws DamagedLogException {
         env = new SimNodeEnv(self, life, machine.clocks(), around);
         this.around = around;

@@ -8,7 +8,6 @@ import io.quorate.core.log.Message;
 import io.quorate.core.log.Position;
 import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.rule.Fault;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.SimNetwork;
 import io.quorate.sim.cluster.node.NodeProcess;
@@ -32,7 +31,6 @@ final class ReturningLearner {
     private static final long PROMOTION_NANOS = 1_500_000_000;
 
     private final ClusterRun<NodeProcess> run;
-    private final ControlPlaneView<NodeProcess> view;
     private final SimNetwork network;
 
     /// The partitions at the last look.
@@ -40,15 +38,15 @@ final class ReturningLearner {
 
     private long lastIndex;
 
-    ReturningLearner(ClusterRun<NodeProcess> run, ControlPlaneView<NodeProcess> view) {
+    ReturningLearner(ClusterRun<NodeProcess> run) {
         this.run = run;
-        this.view = view;
+
         network = run.fleet().network();
     }
 
     /// Checks that each learner that was promoted since the last look has the log of its leader.
     void look() {
-        Metadata newest = view.newest();
+        Metadata newest = run.metadata();
         if (newest.index() <= lastIndex) return;
         lastIndex = newest.index();
         newest.placements().forEach((id, state) -> {
@@ -96,12 +94,12 @@ final class ReturningLearner {
         late.stream()
                 .filter(message -> message.inLog(id.code()) instanceof Message.Accepted)
                 .forEach(network::replay);
-        run.runUntil(run.nowNanos() + PROMOTION_NANOS);
+        run.pass(PROMOTION_NANOS);
         answer.run();
     }
 
     private void awaitMetadata(NodeId node) {
-        long index = view.newest().index();
+        long index = run.metadata().index();
         run.faults().force(Fault.NEEDLESS_SNAPSHOT);
         await(() -> run.fleet()
                 .process(node)
@@ -115,7 +113,7 @@ final class ReturningLearner {
     }
 
     private PartitionState state(PartitionId id) {
-        return view.newest().placements().find(id).orElseThrow();
+        return run.metadata().placements().find(id).orElseThrow();
     }
 
     private boolean isEmpty(NodeId node, PartitionId id) {

@@ -1,7 +1,6 @@
 package io.quorate.sim.cluster.moves;
 
 import io.quorate.core.rule.Rules;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.harness.SimNode;
@@ -18,12 +17,10 @@ public final class MoreShards implements ClusterWorkload {
 
     private final ClusterRun<NodeProcess> run;
     private final Chance chance;
-    private final ControlPlaneView<NodeProcess> view;
 
     public MoreShards(ClusterRun<NodeProcess> run) {
         this.run = run;
         chance = run.chance().split();
-        view = new ControlPlaneView<>(run.fleet());
     }
 
     /// Has every third seed with several shards begin with fewer. Called before the nodes are added.
@@ -57,9 +54,9 @@ public final class MoreShards implements ClusterWorkload {
 
     @Override
     public void check() {
-        if (run.await(() -> view.newest().shards().count() == run.shardCount(), PATIENCE_NANOS)) run.count(RAISED);
+        if (run.await(() -> run.metadata().shards().count() == run.shardCount(), PATIENCE_NANOS)) run.count(RAISED);
         else
-            run.violate("the cluster has " + view.newest().shards() + " and the members "
-                    + view.newest().members());
+            run.violate("the cluster has " + run.metadata().shards() + " and the members "
+                    + run.metadata().members());
     }
 }

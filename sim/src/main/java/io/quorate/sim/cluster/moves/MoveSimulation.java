@@ -17,11 +17,12 @@ import io.quorate.sim.cluster.transactions.BankWorkload;
 import io.quorate.sim.cluster.transactions.MoveWorkload;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.Plan;
-import io.quorate.sim.run.SeedResult;
 import java.util.List;
 
 /// Runs seeds of a cluster whose keys keep moving between partitions, with faults at each step of a move.
 public final class MoveSimulation {
+    private static final long STORM_NANOS_MIN = 30_000_000_000L;
+
     private static final List<String> RARE_EVENTS = List.of(
             Reshaping.SPLIT,
             Reshaping.MERGED,
@@ -36,7 +37,8 @@ public final class MoveSimulation {
             "the power of all nodes goes");
 
     /// Stories test the rules that are about time, or need a rare replica set.
-    public static final Plan PLAN = new Plan(Rule.of(Rule.Part.MOVE), RARE_EVENTS, MoveSimulation::run)
+    public static final Plan PLAN = new Plan(
+                    Rule.of(Rule.Part.MOVE), RARE_EVENTS, ClusterRun.runner(MoveSimulation::cluster, STORM_NANOS_MIN))
             .tested(
                     List.of(Rule.NEW_TABLE_HAS_ALL_COPIES, Rule.SHORT_SET_GROWS_AT_ONCE, Rule.REMOVAL_KEEPS_COPIES),
                     "CopyStoryTest.aStoryFailsWithoutItsRule")
@@ -44,16 +46,7 @@ public final class MoveSimulation {
             .tested(Rule.WATCH_AWAITS_MOVE, "SplitStoryTest.theWatchesOfAMoveThatWasGivenUpDoNotCount")
             .tested(Rule.WATCH_NEEDS_SAME_LOG, "SplitStoryTest.theWatchesOfAHandOverThatWasGivenUpDoNotCount");
 
-    private static final long STORM_NANOS_MIN = 30_000_000_000L;
-
-    /// Time in which a cluster forms, and creates a table.
-    private static final long HEAD_START_NANOS = 4_000_000_000L;
-
     private MoveSimulation() {}
-
-    private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<NodeProcess>(seed, rules, MoveSimulation::cluster).run(STORM_NANOS_MIN, 0);
-    }
 
     private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
         Chance chance = run.chance().split();
@@ -70,7 +63,7 @@ public final class MoveSimulation {
         if (chance.oneIn(3)) cluster.with(new SessionWorkload(run, false));
         if (chance.oneIn(3)) cluster.with(new LockClients(run, false, false));
         if (chance.oneIn(2)) cluster.with(new ScriptWorkload(run));
-        return cluster.with(() -> run.runUntil(HEAD_START_NANOS));
+        return cluster.withHeadStart();
     }
 
     private static NodeCluster underSteadyWrites(ClusterRun<NodeProcess> run, Rules rules) {

@@ -1,10 +1,7 @@
 package io.quorate.sim.cluster.moves;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.metadata.PartitionId;
-import io.quorate.core.log.Entry;
 import io.quorate.core.store.WriteSet;
-import io.quorate.core.wire.ByteSource;
 import io.quorate.sim.cluster.check.SetHistory;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
@@ -60,7 +57,8 @@ public final class RangeWorkload implements ClusterWorkload {
         chance = run.chance().split();
         pipelines = new Pipelines(run);
         history = new SetHistory(MEMBERS, run::violate);
-        run.onCommit(this::committed);
+        run.onWrites((_, _, writes) -> committed(writes));
+        run.countOperations(pipelines::count);
     }
 
     @Override
@@ -77,11 +75,6 @@ public final class RangeWorkload implements ClusterWorkload {
             pipelines.repeat(THINK_NANOS_MAX, this::expire);
             if (chance.oneIn(2)) pipelines.repeat(THINK_NANOS_MAX, this::flush);
         });
-    }
-
-    @Override
-    public long operationCount() {
-        return pipelines.count();
     }
 
     // ---- Listings ----
@@ -231,10 +224,10 @@ public final class RangeWorkload implements ClusterWorkload {
         });
     }
 
-    private void committed(PartitionId partition, Entry entry) {
+    private void committed(WriteSet writes) {
         Runnable flush = whenCopied;
-        if (flush == null || partition.equals(PartitionId.SYSTEM) || entry.kind() != Entry.Kind.EFFECTS) return;
-        if (WriteSet.decode(new ByteSource(entry.payload())).changes().stream()
+        if (flush == null) return;
+        if (writes.changes().stream()
                 .noneMatch(change ->
                         change instanceof WriteSet.Change.Put put && put.key().database() == DATABASE)) return;
         whenCopied = null;
@@ -257,8 +250,7 @@ public final class RangeWorkload implements ClusterWorkload {
         if (!hasBegun) return;
         Consumer<Collection<String>> check = history.read("the last RANGE");
         Reply all = pipelines.insist("RANGE " + TABLE + " (" + MEMBERS + " (" + TABLE + ":n");
-        if (run.isClean())
-            check.accept(Replies.elements(all).stream().map(Replies::toString).toList());
+        if (run.isClean()) check.accept(Replies.texts(all));
         for (int i = 0; i < REGISTERS; i++)
             requireAtLeast(written[i], pipelines.insist("ZSCORE " + register(i) + " m"), "the last read");
     }

@@ -15,7 +15,6 @@ import io.quorate.core.partition.KeySpan;
 import io.quorate.core.table.Table;
 import io.quorate.core.table.TableName;
 import io.quorate.sim.cluster.check.ReplayedRows;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.Callers;
@@ -71,7 +70,6 @@ public final class Reshaping implements ClusterWorkload {
     private final ClusterRun<NodeProcess> run;
     private final Chance chance;
     private final Callers callers;
-    private final ControlPlaneView<NodeProcess> view;
     private Metadata seen = Metadata.EMPTY;
     private long nextNanos;
 
@@ -79,12 +77,10 @@ public final class Reshaping implements ClusterWorkload {
         this.run = run;
         chance = run.chance().split();
         callers = new Callers(run);
-        view = new ControlPlaneView<>(run.fleet());
         run.onCommit(this::committed);
         // Slow moves meet more writes and faults.
         long rate = chance.oneIn(2) ? 0 : chance.between(5_000, 50_000);
-        run.onStart(process -> process.shards()
-                .forEach(shard -> shard.runtime().loads().follow(() -> run.isOpen() ? rate : 0, () -> Long.MAX_VALUE)));
+        run.onStart(process -> process.limitMoves(() -> run.isOpen() ? rate : 0));
     }
 
     @Override
@@ -93,7 +89,7 @@ public final class Reshaping implements ClusterWorkload {
     }
 
     private void act(NodeClient client) {
-        Metadata now = view.newest();
+        Metadata now = run.metadata();
         List<Table> tables = Stream.concat(TABLES.stream(), Stream.of(RangeWorkload.TABLE, RangeWorkload.TABLE))
                 .flatMap(name -> now.tables().find(name).stream())
                 .map(TableEntry::table)
@@ -106,18 +102,18 @@ public final class Reshaping implements ClusterWorkload {
                 .map(placement -> placement.spans().owners().size())
                 .orElse(0);
         if (chance.oneIn(6)) {
-            callers.ask(client, _ -> {}, ("TABLE ALTER " + table.name() + " " + options(table)).split(" ", -1));
+            callers.ask(client, "TABLE ALTER " + table.name() + " " + options(table), _ -> {});
         } else if (count < PARTITIONS_MAX) {
             String prefix = table.name().equals(TableName.DEFAULT) ? "" : table.name() + ":";
             String key = prefix + chance.oneOf(List.of("", "{", "m")) + chance.below(100);
             if (run.nowNanos() >= nextNanos && chance.oneIn(8)) splitAtIsolatedLeader(table, key);
-            else callers.ask(client, _ -> {}, "TABLE", "SPLIT", table.name(), key);
+            else callers.ask(client, "TABLE SPLIT " + table.name() + " " + key, _ -> {});
         }
     }
 
     /// Asks a leader for a split once it hears nobody. Its messages arrive after the cut, as they do over TCP.
     private void splitAtIsolatedLeader(Table table, String key) {
-        NodeId leader = view.newest()
+        NodeId leader = run.metadata()
                 .placements()
                 .of(table.placement())
                 .flatMap(its -> its.partitions()
@@ -130,12 +126,7 @@ public final class Reshaping implements ClusterWorkload {
         if (leader == null) return;
         long nanos = chance.between(ISOLATION_NANOS_MIN, 3 * ISOLATION_NANOS_MIN);
         nextNanos = run.nowNanos() + nanos + REST_NANOS;
-        run.after(
-                nanos,
-                run.fleet()
-                        .network()
-                        .hold(message ->
-                                message.from().equals(leader) || message.to().equals(leader)));
+        run.hold(nanos, message -> message.from().equals(leader) || message.to().equals(leader));
         run.after(
                 nanos * 3 / 4,
                 () -> run.fleet()
@@ -154,7 +145,7 @@ public final class Reshaping implements ClusterWorkload {
     private void committed(PartitionId partition, Entry entry) {
         look();
         if (!run.isOpen() || !ReplayedRows.isOfMove(partition, entry)) return;
-        NodeId leader = view.newest()
+        NodeId leader = run.metadata()
                 .placements()
                 .find(partition)
                 .flatMap(PartitionState::leader)
@@ -182,11 +173,11 @@ public final class Reshaping implements ClusterWorkload {
                         && message.from().equals(leader)
                         && message.protocol() == WireMessage.Protocol.ROUTE;
         };
-        run.after(chance.between(0, DELAY_NANOS_MAX), run.fleet().network().hold(which));
+        run.hold(chance.between(0, DELAY_NANOS_MAX), which);
     }
 
     private void look() {
-        Metadata now = view.newest();
+        Metadata now = run.metadata();
         if (now.index() <= seen.index()) return;
         for (Placement placement : now.placements().byId().values()) {
             List<Spans.Owner> owners = placement.spans().owners();
@@ -218,10 +209,10 @@ public final class Reshaping implements ClusterWorkload {
     public void check() {
         // A move may wait until its target has the wanted replicas (M9), and so for the changes of all other sets.
         if (!run.await(
-                () -> view.newest().tables().byName().values().stream().noneMatch(TableEntry::isRelocating),
+                () -> run.metadata().tables().byName().values().stream().noneMatch(TableEntry::isRelocating),
                 Convergence.REST_NANOS_MAX)) {
             run.violate("a table does not reach its partitions in the calm: "
-                    + view.newest().tables());
+                    + run.metadata().tables());
         }
     }
 }

@@ -36,6 +36,7 @@ public final class SaltWorkload implements ClusterWorkload {
         chance = run.chance().split();
         pipelines = new Pipelines(run);
         history = new SetHistory("m", run::violate);
+        run.countOperations(pipelines::count);
     }
 
     @Override
@@ -68,10 +69,7 @@ public final class SaltWorkload implements ClusterWorkload {
         long least = doneCount;
         Consumer<Collection<String>> check = history.read("SMEMBERS");
         pipelines.send(List.of("GET " + COUNTER, "SMEMBERS " + SET), replies -> {
-            if (!(replies.getLast() instanceof Reply.Error))
-                check.accept(Replies.elements(replies.getLast()).stream()
-                        .map(Replies::toString)
-                        .toList());
+            if (!(replies.getLast() instanceof Reply.Error)) check.accept(Replies.texts(replies.getLast()));
             if (!(replies.getFirst() instanceof Reply.Error)) {
                 run.count(SUMMED);
                 long sum = Replies.number(replies.getFirst());
@@ -80,11 +78,6 @@ public final class SaltWorkload implements ClusterWorkload {
             }
             done.run();
         });
-    }
-
-    @Override
-    public long operationCount() {
-        return pipelines.count();
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.quorate.core.control.metadata.PartitionState;
 import io.quorate.core.log.LogLimits;
 import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.node.metadata.NodeConfig;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.Callers;
@@ -38,7 +37,6 @@ public final class SteadyWrites implements ClusterWorkload {
 
     private final ClusterRun<NodeProcess> run;
     private final Callers callers;
-    private final ControlPlaneView<NodeProcess> view;
     private final List<NodeClient> writers;
     private int count;
     private boolean isOver;
@@ -46,7 +44,6 @@ public final class SteadyWrites implements ClusterWorkload {
     public SteadyWrites(ClusterRun<NodeProcess> run) {
         this.run = run;
         callers = new Callers(run);
-        view = new ControlPlaneView<>(run.fleet());
         writers = Stream.generate(callers::newClient).limit(WRITERS).toList();
     }
 
@@ -76,10 +73,7 @@ public final class SteadyWrites implements ClusterWorkload {
     }
 
     private void limitMoves(NodeProcess process) {
-        process.shards()
-                .forEach(shard -> shard.runtime()
-                        .loads()
-                        .follow(() -> isOver ? 0 : MOVE_BYTES_A_SECOND * run.shardCount(), () -> Long.MAX_VALUE));
+        process.limitMoves(() -> isOver ? 0 : MOVE_BYTES_A_SECOND * run.shardCount());
     }
 
     private void write() {
@@ -87,7 +81,7 @@ public final class SteadyWrites implements ClusterWorkload {
         writers.stream()
                 .filter(writer -> !writer.isWaiting())
                 .findFirst()
-                .ifPresent(writer -> callers.ask(writer, _ -> {}, "SET", TABLE + ":" + count++ % KEYS, VALUE));
+                .ifPresent(writer -> callers.ask(writer, "SET " + TABLE + ":" + count++ % KEYS + " " + VALUE, _ -> {}));
         run.after(PAUSE_NANOS, this::write);
     }
 
@@ -98,7 +92,7 @@ public final class SteadyWrites implements ClusterWorkload {
         require(this::isEachCopyClose, "a copy does not catch up");
         if (wasBehind && run.isClean()) run.count(CAUGHT_UP);
         order(
-                () -> owners().anyMatch(id -> view.newest()
+                () -> owners().anyMatch(id -> run.metadata()
                         .placements()
                         .spanOf(id)
                         .orElseThrow()
@@ -106,7 +100,7 @@ public final class SteadyWrites implements ClusterWorkload {
                         .endsWith("5")),
                 "TABLE SPLIT steady steady:5");
         order(
-                () -> owners().allMatch(PartitionId::isWhole) && NodeCluster.isOpen(run.fleet(), TABLE),
+                () -> owners().allMatch(PartitionId::isWhole) && NodeCluster.isOpen(run, TABLE),
                 "TABLE ALTER steady partition=one");
         isOver = true;
         callers.awaitIdle();
@@ -117,7 +111,7 @@ public final class SteadyWrites implements ClusterWorkload {
         require(
                 () -> {
                     if (isDone.getAsBoolean()) return true;
-                    if (!operator.isWaiting()) callers.ask(operator, _ -> {}, command.split(" ", -1));
+                    if (!operator.isWaiting()) callers.ask(operator, command, _ -> {});
                     return false;
                 },
                 command + " does not end");
@@ -129,7 +123,7 @@ public final class SteadyWrites implements ClusterWorkload {
     }
 
     private Stream<PartitionId> owners() {
-        Metadata now = view.newest();
+        Metadata now = run.metadata();
         return now
                 .tables()
                 .find(TABLE)
@@ -142,7 +136,7 @@ public final class SteadyWrites implements ClusterWorkload {
     /// True if no running replica or learner lacks more than the writes that are under way.
     private boolean isEachCopyClose() {
         return owners().allMatch(id -> {
-            PartitionState state = view.newest().placements().find(id).orElseThrow();
+            PartitionState state = run.metadata().placements().find(id).orElseThrow();
             long due = run.oracle(id.code()).committedCount() - WRITERS;
             return run.fleet()
                     .processes()

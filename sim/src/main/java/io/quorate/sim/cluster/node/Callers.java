@@ -4,7 +4,6 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.identity.User;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.cluster.harness.ClusterRun;
-import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.workload.Replies;
 import java.util.ArrayList;
@@ -42,10 +41,16 @@ public final class Callers {
         });
     }
 
+    /// @param line a request with blanks between its words
     /// @param then takes the reply: `-UNCERTAIN` if none comes, `-CLUSTERDOWN` if the node is down
-    public void ask(NodeClient client, Consumer<Reply> then, String... words) {
+    public void ask(NodeClient client, String line, Consumer<Reply> then) {
+        askWords(client, List.of(line.split(" ", -1)), then);
+    }
+
+    /// As [#ask], for words that may have blanks.
+    public void askWords(NodeClient client, List<String> words, Consumer<Reply> then) {
         String about = "node " + chance.below(8);
-        if (client.ask(about, TIMEOUT_NANOS, reply -> then.accept(reply.orElse(SILENCE)), words)) count++;
+        if (client.send(about, TIMEOUT_NANOS, List.of(words), reply -> then.accept(reply.orElse(SILENCE)))) count++;
         else then.accept(Reply.error("CLUSTERDOWN the node is down"));
     }
 
@@ -68,16 +73,16 @@ public final class Callers {
     /// @param definition the table's name and options
     public void create(String definition, Runnable then) {
         missingCount++;
-        create(newClient(), ("TABLE CREATE " + definition).split(" ", -1), then);
+        create(newClient(), definition, then);
     }
 
-    private void create(NodeClient client, String[] words, Runnable then) {
+    private void create(NodeClient client, String definition, Runnable then) {
         run.after(RETRY_NANOS, () -> {
-            if (NodeCluster.isOpen(run.fleet(), words[2])) {
+            if (NodeCluster.isOpen(run, definition.split(" ", -1)[0])) {
                 missingCount--;
                 then.run();
             } else {
-                ask(client, _ -> create(client, words, then), words);
+                ask(client, "TABLE CREATE " + definition, _ -> create(client, definition, then));
             }
         });
     }
@@ -86,11 +91,9 @@ public final class Callers {
 
     /// Lets time pass until all tables exist and no client waits.
     public void awaitIdle() {
-        if (!run.await(
+        run.expect(
                 () -> missingCount == 0 && clients.stream().noneMatch(NodeClient::isWaiting),
-                ClusterWorkload.PATIENCE_NANOS)) {
-            run.violate("a client waits in the calm");
-        }
+                "a client waits in the calm");
     }
 
     /// Repeats a request until its reply is no error.
@@ -105,14 +108,14 @@ public final class Callers {
         client.logIn(user);
         while (run.isClean()) {
             List<Reply> replies = new ArrayList<>();
-            ask(client, replies::add, words);
+            askWords(client, List.of(words), replies::add);
             if (!run.await(() -> !replies.isEmpty(), INSIST_NANOS_MAX)) break;
             if (isRight.test(replies.getFirst())) return replies.getFirst();
             if (run.nowNanos() > until) {
                 run.violate(
                         String.join(" ", words) + " answers " + Replies.toString(replies.getFirst()) + " in the calm");
             }
-            run.runUntil(run.nowNanos() + RETRY_NANOS);
+            run.pass(RETRY_NANOS);
         }
         return Reply.NULL;
     }

@@ -3,7 +3,6 @@ package io.quorate.sim.cluster.node;
 import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.identity.NodeId;
 import io.quorate.sim.cluster.check.ReplayedRows;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.harness.SimNode;
@@ -23,13 +22,11 @@ public final class Convergence implements ClusterWorkload {
     private static final long LOOK_NANOS = 500_000_000;
 
     private final ClusterRun<NodeProcess> run;
-    private final ControlPlaneView<NodeProcess> view;
     private long index;
     private long changedNanos;
 
     public Convergence(ClusterRun<NodeProcess> run) {
         this.run = run;
-        view = new ControlPlaneView<>(run.fleet());
     }
 
     @Override
@@ -46,7 +43,7 @@ public final class Convergence implements ClusterWorkload {
     }
 
     private Optional<String> unrest() {
-        Metadata newest = view.newest();
+        Metadata newest = run.metadata();
         if (newest.index() != index) changedNanos = run.nowNanos();
         index = newest.index();
         if (run.nowNanos() - changedNanos < QUIET_NANOS) return Optional.of("the metadata keeps changing: " + newest);
@@ -58,7 +55,7 @@ public final class Convergence implements ClusterWorkload {
                     .isPresent();
             if (!isCurrent) return Optional.of(node.id() + " lacks the metadata " + newest);
         }
-        return NodeCluster.unfinished(run.fleet()).any().or(() -> early(newest)).or(() -> wrongRows(newest));
+        return new Unfinished(run).any().or(() -> early(newest)).or(() -> wrongRows(newest));
     }
 
     /// Keys that have yet to move to the partitions of new shards.

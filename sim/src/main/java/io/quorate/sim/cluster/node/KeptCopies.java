@@ -19,7 +19,6 @@ import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Regions;
 import io.quorate.core.table.Zones;
-import io.quorate.core.wire.ByteSource;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import java.util.Collections;
 import java.util.List;
@@ -58,7 +57,7 @@ final class KeptCopies {
         var check = new KeptCopies(run);
         run.onMetadata(check::changed);
         run.onServing(check::serving);
-        run.onCommit(check::committed);
+        run.onWrites(check::committed);
     }
 
     private void serving(PartitionId id, Assignment assignment) {
@@ -153,10 +152,8 @@ final class KeptCopies {
 
     // ---- Moves ----
 
-    private void committed(PartitionId id, Entry entry) {
-        if (id.equals(PartitionId.SYSTEM) || entry.kind() != Entry.Kind.EFFECTS) return;
-        for (WriteSet.Change change :
-                WriteSet.decode(new ByteSource(entry.payload())).changes()) {
+    private void committed(PartitionId id, Entry entry, WriteSet writes) {
+        for (WriteSet.Change change : writes.changes()) {
             if (!(change instanceof WriteSet.Change.Put put) || !put.key().equals(SpanRow.KEY)) continue;
             SpanRow row = SpanRow.decode(put.value());
             lastPieces.remove(id);

@@ -7,9 +7,8 @@ import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.run.Chance;
+import io.quorate.sim.workload.Exchange;
 import io.quorate.sim.workload.Replies;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A client that sends one request at a time, each on its own connection, to the node that it takes for the leader of
@@ -64,11 +64,11 @@ public final class NodeClient {
             this.then = then;
         }
 
-        void send(List<String[]> requests) {
+        void send(List<List<String>> requests) {
             process.life().after(0, () -> {
                 Connection made = process.connect(this, kind);
                 connection = made;
-                for (String[] request : requests) process.shard(made).receive(made, bytes(request));
+                for (List<String> words : requests) process.shard(made).receive(made, Exchange.bytes(words));
             });
         }
 
@@ -110,26 +110,24 @@ public final class NodeClient {
         return underWay != null;
     }
 
-    /// Sends a request.
+    /// Sends requests on one connection. The reply to the last one counts.
     ///
     /// @param about the key by which the client chooses the node
+    /// @param lines requests with `; ` between them, and blanks between their words
     /// @param then takes the reply; empty if none came in time
     /// @return false if the node is down
-    public boolean ask(String about, long timeoutNanos, Consumer<Optional<Reply>> then, String... words) {
-        return askAll(about, timeoutNanos, then, List.<String[]>of(words));
+    public boolean ask(String about, long timeoutNanos, String lines, Consumer<Optional<Reply>> then) {
+        return send(
+                about,
+                timeoutNanos,
+                Stream.of(lines.split("; ", -1))
+                        .map(line -> List.of(line.split(" ", -1)))
+                        .toList(),
+                then);
     }
 
-    /// Sends commands as one transaction, whose reply counts.
-    public boolean askTogether(String about, long timeoutNanos, Consumer<Optional<Reply>> then, String[]... commands) {
-        List<String[]> all = new ArrayList<>();
-        all.add(new String[] {"MULTI"});
-        all.addAll(List.of(commands));
-        all.add(new String[] {"EXEC"});
-        return askAll(about, timeoutNanos, then, all);
-    }
-
-    /// Sends requests on one connection. The reply to the last one counts.
-    public boolean askAll(String about, long timeoutNanos, Consumer<Optional<Reply>> then, List<String[]> requests) {
+    /// As [#ask], with the words of each request, which may have blanks.
+    boolean send(String about, long timeoutNanos, List<List<String>> requests, Consumer<Optional<Reply>> then) {
 
         NodeId leader = leaders.computeIfPresent(
                 about, (_, known) -> run.fleet().find(known).isPresent() ? known : null);
@@ -145,12 +143,6 @@ public final class NodeClient {
         asked.send(requests);
         run.after(timeoutNanos, () -> asked.end(Optional.empty()));
         return true;
-    }
-
-    private static byte[][] bytes(String[] words) {
-        byte[][] request = new byte[words.length][];
-        for (int i = 0; i < words.length; i++) request[i] = words[i].getBytes(StandardCharsets.ISO_8859_1);
-        return request;
     }
 
     /// A process has ended, and its connections with it.

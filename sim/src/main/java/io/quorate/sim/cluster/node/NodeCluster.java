@@ -1,33 +1,29 @@
 package io.quorate.sim.cluster.node;
 
 import io.quorate.core.control.metadata.Change;
-import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Metadata;
+import io.quorate.core.control.metadata.PartitionState;
 import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.partition.Partitioning;
-import io.quorate.core.quorum.CellRow;
 import io.quorate.core.route.RouteConfig;
 import io.quorate.core.rule.Rules;
-import io.quorate.sim.cluster.control.ControlPlaneView;
-import io.quorate.sim.cluster.control.Unfinished;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.harness.Draws;
-import io.quorate.sim.cluster.harness.Fleet;
 import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.machine.SimClocks;
-import io.quorate.sim.machine.SimStore;
 import io.quorate.sim.run.Chance;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// A cluster of whole nodes with the real control plane, and the workloads that run on it.
 
@@ -41,8 +37,8 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
         public static final Clocks WRONG = new Clocks(Draws.WALL_OFF_NANOS_MAX, false, LeaseTerms.NONE);
     }
 
-    /// The store's entry for the unneeded part of the commit log, which is no partition.
-    private static final int RECYCLING = -1;
+    /// Time in which a cluster forms, and most workloads create their tables.
+    private static final long HEAD_START_NANOS = 4_000_000_000L;
 
     private final ClusterRun<NodeProcess> run;
     private final Rules rules;
@@ -50,7 +46,6 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
     private final Clocks clocks;
     private final RouteConfig route;
     private final Function<Chance, NodeConfig> configs;
-    private final ControlPlaneView<NodeProcess> view;
     private final List<ClusterWorkload> workloads = new ArrayList<>();
     private Predicate<SimNode<NodeProcess>> isGone = _ -> false;
     private long lastId;
@@ -90,7 +85,6 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
         this.rules = rules;
         this.clocks = clocks;
         partitioning = new Partitioning(founding.partitionCount());
-        view = new ControlPlaneView<>(run.fleet());
         KeptCopies.watch(run);
         // A program without shards may have founded the cluster.
         if (founding.founders().stream().anyMatch(its -> its.description().isOutdated())) run.useShards(1, 1);
@@ -112,6 +106,11 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
     public NodeCluster with(ClusterWorkload workload) {
         workloads.add(workload);
         return this;
+    }
+
+    /// Lets the cluster form before the workloads that are added next begin, and before the first fault.
+    public NodeCluster withHeadStart() {
+        return with(() -> run.runUntil(HEAD_START_NANOS));
     }
 
     /// Sets the judgement on whether a node never starts again.
@@ -143,18 +142,19 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
     }
 
     @Override
-    public long operationCount() {
-        return workloads.stream().mapToLong(ClusterWorkload::operationCount).sum();
-    }
-
-    @Override
     public void rush() {
         workloads.forEach(ClusterWorkload::rush);
     }
 
+    /// Cuts off the leader of `system`, which nobody can unseat from outside: the other nodes elect another one.
     @Override
     public Optional<SimNode<NodeProcess>> usurp() {
-        return view.usurp(run.trace());
+        Optional<SimNode<NodeProcess>> controller = controller(run);
+        controller.ifPresent(node -> {
+            run.count("the leader of system is cut off");
+            run.fleet().cutOff(node.id(), true, true);
+        });
+        return controller;
     }
 
     @Override
@@ -169,7 +169,7 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
 
     @Override
     public boolean isServing() {
-        return view.isServing();
+        return isServing(run);
     }
 
     @Override
@@ -177,37 +177,37 @@ public final class NodeCluster implements ClusterRun.Scenario<NodeProcess> {
         for (ClusterWorkload workload : workloads) if (run.isClean()) workload.check();
     }
 
-    @Override
-    public Optional<String> verdict() {
-        return Optional.empty(); // the checks have judged
-    }
-
-    /// The unfinished work of whole nodes.
-    public static Unfinished<NodeProcess> unfinished(Fleet<NodeProcess> fleet) {
-        return new Unfinished<>(
-                fleet,
-                new ControlPlaneView<>(fleet),
-                node -> node.machine().stores().stream()
-                        .flatMap(NodeCluster::partitionsIn)
-                        .collect(Collectors.toCollection(TreeSet::new)));
-    }
-
-    /// A dismissed leaderless copy drops its cells, and keeps its mark.
-    static Stream<Integer> partitionsIn(SimStore store) {
-        return store.partitions().stream()
-                .filter(code -> code != RECYCLING)
-                .filter(code -> code <= 0
-                        || !PartitionId.of(code).isLeaderless()
-                        || store.rows(code).keySet().stream().anyMatch(row -> row.kind() == CellRow.SPACE));
-    }
-
     /// True if the creation of a table is complete. Until then a node that is behind serves its keys in `default`.
-    public static boolean isOpen(Fleet<NodeProcess> fleet, String table) {
-        return new ControlPlaneView<>(fleet)
-                .newest()
+    public static boolean isOpen(ClusterRun<NodeProcess> run, String table) {
+        return run.metadata()
                 .tables()
                 .find(table)
                 .filter(entry -> entry.phase() == TableEntry.Phase.OPEN)
                 .isPresent();
+    }
+
+    /// True if every partition has a leader that serves.
+    public static boolean isServing(ClusterRun<NodeProcess> run) {
+        Metadata newest = run.metadata();
+        Map<Integer, PartitionState> partitions = new TreeMap<>();
+        newest.placements().forEach((id, state) -> partitions.put(id.code(), state));
+        return newest.index() > 0
+                && partitions.entrySet().stream().allMatch(entry -> isServing(run, entry.getKey(), entry.getValue()));
+    }
+
+    private static boolean isServing(ClusterRun<NodeProcess> run, int partition, PartitionState state) {
+        return state.leader()
+                .map(ProcessId::node)
+                .flatMap(run.fleet()::process)
+                .filter(process -> process.isServing(partition, state.epoch()))
+                .isPresent();
+    }
+
+    /// The node that leads `system`, or believes so; empty if there is none.
+    public static Optional<SimNode<NodeProcess>> controller(ClusterRun<NodeProcess> run) {
+        return run.fleet().nodes().stream()
+                .filter(node ->
+                        node.process().filter(it -> it.systemReign() > 0).isPresent())
+                .findFirst();
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster.node;
 
+import io.quorate.core.clocks.SteadyClock;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Encodings;
@@ -10,6 +11,7 @@ import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.DamagedLogException;
 import io.quorate.core.commitlog.Recovered;
 import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.control.metadata.Placements;
@@ -20,10 +22,12 @@ import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.LogLimits;
 import io.quorate.core.log.Position;
+import io.quorate.core.log.Reign;
 import io.quorate.core.log.Replica;
 import io.quorate.core.log.ReplicaPorts;
 import io.quorate.core.log.Snapshots;
 import io.quorate.core.node.Node;
+import io.quorate.core.node.host.Hosted;
 import io.quorate.core.node.metadata.NodeConfig;
 import io.quorate.core.node.metadata.NodeSetup;
 import io.quorate.core.node.transport.ShardNumber;
@@ -38,7 +42,6 @@ import io.quorate.core.runtime.NodePorts;
 import io.quorate.core.runtime.NodeRuntime;
 import io.quorate.core.runtime.NodeServices;
 import io.quorate.core.shard.Shard;
-import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.replicated.ReplicatedPartition;
 import io.quorate.core.shard.request.Attachments.Tag;
 import io.quorate.core.shard.request.Client;
@@ -49,16 +52,18 @@ import io.quorate.core.time.HybridTime;
 import io.quorate.core.users.ClusterUsers;
 import io.quorate.sim.cluster.control.AssignedLeaders;
 import io.quorate.sim.cluster.control.AssignedProcess;
-import io.quorate.sim.cluster.control.GovernedProcess;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.harness.Machine;
 import io.quorate.sim.cluster.harness.OneTable;
 import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.cluster.harness.SimNodeEnv;
+import io.quorate.sim.machine.Life;
+import io.quorate.sim.machine.SimAside;
 import io.quorate.sim.machine.SimClocks;
 import io.quorate.sim.machine.SimFiles;
 import io.quorate.sim.machine.SimScripts;
+import io.quorate.sim.machine.SimShardEnv;
 import io.quorate.sim.run.Chance;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -66,11 +71,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The process of a whole node: the product's [NodeRuntime] for each shard, on a simulated machine.
 
-public final class NodeProcess implements GovernedProcess, AssignedProcess {
+public final class NodeProcess implements AssignedProcess {
     /// The source of the decisions about leaders and replicas.
     public sealed interface Control {
         /// The real control plane: see [NodeSetup].
@@ -123,12 +129,27 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
     }
 
     private SimShard newShard(int number, Machine machine, Recovered recovered, Chance chance) {
-        var plain = new SimShardEnv(self(), life(), machine.clocks(), chance, env.around());
-        ShardEnv shardEnv = settings.isSteady() ? SteadyShardEnv.of(plain, settings.node(), settings.rules()) : plain;
+        SimClocks clocks = machine.clocks();
+        SteadyClock steady = settings.isSteady()
+                ? new SteadyClock(
+                        clocks::wallMicros,
+                        clocks::monotonicNanos,
+                        settings.node().quorum().skewMax(),
+                        settings.rules())
+                : null;
+        var shardEnv = new SimShardEnv(
+                life(),
+                clocks::monotonicNanos,
+                () -> steady == null ? clocks.wallMicros() / 1_000 : steady.millis(),
+                () -> steady == null || steady.isChecked(),
+                chance,
+                new SimAside(life(), chance),
+                env.around().trace(),
+                () -> life().after(0, () -> env.around().failed(self())));
         SimFiles files =
                 number == ShardId.FIRST ? machine.files() : machine.files().copy();
         ClusterUsers.Host users = files.users();
-        NodeServices services = new SimScripts(life(), plain.aside())
+        NodeServices services = new SimScripts(life(), shardEnv.aside())
                 .services(files, () -> users.present().accounts(), settings.rules());
         List<Command> commands = new ArrayList<>(
                 DataCommands.all(LIMITS, new Encodings(), env.around().types()));
@@ -161,8 +182,14 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
                 services,
                 new Hooks(thread));
         runtime.shard().longScript().refuseOthersAfter(SimScripts.PATIENCE);
-        if (shardEnv instanceof SteadyShardEnv steady) steady.look(runtime);
+        if (steady != null) compare(steady, runtime);
         return new SimShard(runtime, services, thread);
+    }
+
+    /// Compares a shard's clock with those of the node's peers, again and again.
+    private void compare(SteadyClock clock, NodeRuntime runtime) {
+        clock.look(runtime.peerClocks());
+        life().after(SteadyClock.LOOK_NANOS, () -> compare(clock, runtime));
     }
 
     /// `PUBLISH`, as the server declares it.
@@ -191,14 +218,18 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
     /// A node with empty disks that runs this program.
     public static SimNode<NodeProcess> node(
             ClusterRun<NodeProcess> run, NodeId id, Settings settings, SimClocks clocks, Chance chance) {
-        return new SimNode<>(
-                id,
-                run.time(),
-                () -> run.newMachine(chance, settings.rules(), clocks),
-                SimNode.Program.of(
-                        (self, life, machine) -> new NodeProcess(
-                                new SimNodeEnv(self, life, clocks, run), machine, settings, chance.split()),
-                        run::ended));
+        var program = new SimNode.Program<NodeProcess>() {
+            @Override
+            public NodeProcess start(ProcessId self, Life life, Machine machine) throws DamagedLogException {
+                return new NodeProcess(new SimNodeEnv(self, life, clocks, run), machine, settings, chance.split());
+            }
+
+            @Override
+            public void ended(NodeProcess process, boolean losesPower) {
+                run.ended(process);
+            }
+        };
+        return new SimNode<>(id, run.time(), () -> run.newMachine(chance, settings.rules(), clocks), program);
     }
 
     private NodeSetup setup() {
@@ -229,12 +260,11 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
     }
 
     /// The first shard's.
-    @Override
     public Node node() {
         return runtime().node();
     }
 
-    @Override
+    /// The parts of all shards.
     public List<Node> nodes() {
         return shards.stream().map(SimShard::node).toList();
     }
@@ -297,6 +327,38 @@ public final class NodeProcess implements GovernedProcess, AssignedProcess {
     }
 
     @Override
+    public Metadata metadata() {
+        return node().metadata();
+    }
+
+    /// The copy of a partition, on whichever shard; null if there is none.
+    public @Nullable Hosted copyOf(int partition) {
+        for (Node each : nodes()) {
+            Hosted hosted = each.replicas().find(partition);
+            if (hosted != null) return hosted;
+        }
+        return null;
+    }
+
+    /// The epoch in which this process leads `system`; 0 if it does not.
+    public long systemReign() {
+        Reign reign = Objects.requireNonNull(node().replicas().replica(PartitionId.SYSTEM.code()))
+                .replica()
+                .reign();
+        return reign == null ? 0 : reign.epoch();
+    }
+
+    /// Proposes a change of the metadata, in the process's next turn.
+    public void propose(Change change) {
+        life().after(0, () -> node().propose(change));
+    }
+
+    /// Sets the `move-rate` of all shards; 0 stands for no limit.
+    public void limitMoves(LongSupplier bytesASecond) {
+        for (SimShard each : shards) each.runtime().loads().follow(bytesASecond, () -> Long.MAX_VALUE);
+    }
+
+    /// True if this process leads a partition in an epoch, and serves.
     public boolean isServing(int partition, long epoch) {
         return copyOf(partition) instanceof ReplicatedPartition hosted
                 && hosted.isServing()

@@ -4,12 +4,11 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.identity.User;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.sim.workload.DefaultClient;
-import java.nio.charset.StandardCharsets;
+import io.quorate.sim.workload.Exchange;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A connection to one shard, which stays open and has no time limit.
@@ -39,18 +38,16 @@ public final class OpenConnection implements DefaultClient {
     /// @param line words with blanks between them; `~` stands for a blank within a word
     /// @param then takes the reply, unless the connection or its process ends before
     public void send(String line, Consumer<Reply> then) {
-        send(Stream.of(line.split(" ", -1)).map(word -> word.replace('~', ' ')).toList(), then);
+        send(Exchange.words(line), then);
     }
 
     /// As above, with the request as its words.
     public void send(List<String> request, Consumer<Reply> then) {
-        byte[][] words = request.stream()
-                .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
-                .toArray(byte[][]::new);
+
         awaited.add(then);
         use(open -> {
             shard.thread().received();
-            shard.shard().receive(open, words);
+            shard.shard().receive(open, Exchange.bytes(request));
         });
     }
 

@@ -7,8 +7,8 @@ import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.workload.DefaultClient;
+import io.quorate.sim.workload.Exchange;
 import io.quorate.sim.workload.Replies;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Clients that send a few requests on a connection of their own, to any node, and look at all replies.
@@ -101,10 +100,6 @@ public final class Pipelines {
     }
 
     /// Sends requests in the calm, and returns their replies.
-    public List<Reply> ask(String... lines) {
-        return askIn(0, lines);
-    }
-
     private List<Reply> askIn(int database, String... lines) {
         List<Reply> replies = new ArrayList<>();
         sendIn(database, List.of(lines), replies::addAll);
@@ -125,13 +120,13 @@ public final class Pipelines {
             if (!(last instanceof Reply.Error) || !run.isClean()) return last;
             if (run.nowNanos() > until)
                 run.violate(List.of(lines) + " is answered with " + Replies.toString(last) + " in the calm");
-            run.runUntil(run.nowNanos() + 200_000_000);
+            run.pass(200_000_000);
         }
     }
 
     /// Lets time pass until no client waits.
     public void awaitIdle() {
-        if (!run.await(open::isEmpty, ClusterWorkload.PATIENCE_NANOS)) run.violate("a client waits in the calm");
+        run.expect(open::isEmpty, "a client waits in the calm");
     }
 
     private final class Pipeline implements DefaultClient {
@@ -164,12 +159,7 @@ public final class Pipelines {
                     process.life().after(chance.between(0, 100_000_000), () -> send(next));
                     return;
                 }
-                process.shard(connection)
-                        .receive(
-                                connection,
-                                Stream.of(lines.get(i).split(" ", -1))
-                                        .map(word -> word.replace('~', ' ').getBytes(StandardCharsets.ISO_8859_1))
-                                        .toArray(byte[][]::new));
+                process.shard(connection).receive(connection, Exchange.bytes(Exchange.words(lines.get(i))));
             }
         }
 

@@ -1,7 +1,6 @@
 package io.quorate.sim.cluster.node;
 
 import io.quorate.core.command.Reply;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.run.Chance;
@@ -90,7 +89,7 @@ public final class Waiters implements ClusterWorkload {
     @Override
     public void check() {
         // In a storm, the next move may wake a waiter that was forgotten. So one more split follows.
-        var known = new ControlPlaneView<>(run.fleet()).newest().tables();
+        var known = run.metadata().tables();
         boolean hasTable = tables.stream().anyMatch(table -> known.find(table).isPresent());
         if (hasTable && run.await(() -> !openTables().isEmpty(), PATIENCE_NANOS)) beginRound(true);
 
@@ -98,9 +97,7 @@ public final class Waiters implements ClusterWorkload {
     }
 
     private List<String> openTables() {
-        return tables.stream()
-                .filter(table -> NodeCluster.isOpen(run.fleet(), table))
-                .toList();
+        return tables.stream().filter(table -> NodeCluster.isOpen(run, table)).toList();
     }
 
     /// The state of a single blocking request.

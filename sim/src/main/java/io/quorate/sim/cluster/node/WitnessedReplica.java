@@ -12,8 +12,8 @@ import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.sim.cluster.check.AcknowledgedWrites;
 import io.quorate.sim.cluster.check.LogOracle;
+import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.SimNodeEnv;
-import io.quorate.sim.cluster.harness.Surroundings;
 
 /// A replica under a real shard. Every event that it reports is checked against [LogOracle] on the way to the partition
 /// above.
@@ -22,7 +22,7 @@ final class WitnessedReplica implements Replica.Listener, WitnessedSnapshots.Wit
     private final SimThread thread;
     private final int partition;
     private final Replica.Listener above;
-    private final Surroundings around;
+    private final ClusterRun<?> around;
     private final LogOracle oracle;
     private final WitnessedSnapshots snapshots;
     private final Replica replica;

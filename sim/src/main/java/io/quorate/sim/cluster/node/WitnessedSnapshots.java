@@ -7,7 +7,6 @@ import io.quorate.core.log.SnapshotChunk;
 import io.quorate.core.log.Snapshots;
 import io.quorate.core.rule.Invariant;
 import io.quorate.core.rule.Rules;
-import io.quorate.sim.cluster.control.Unfinished;
 import java.util.Optional;
 import java.util.function.Consumer;
 

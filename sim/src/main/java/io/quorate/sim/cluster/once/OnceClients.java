@@ -1,11 +1,8 @@
 package io.quorate.sim.cluster.once;
 
 import io.quorate.core.command.Reply;
-import io.quorate.core.control.metadata.PartitionId;
-import io.quorate.core.log.Entry;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.WriteSet;
-import io.quorate.core.wire.ByteSource;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.NodeProcess;
@@ -53,17 +50,14 @@ public final class OnceClients implements ClusterWorkload {
         this.run = run;
         chance = run.chance().split();
         for (int i = 0; i < CLIENTS; i++) senders.add(new OnceSender(run));
-        run.onCommit(this::committed);
+        run.onWrites((_, _, writes) -> committed(writes));
+        run.countOperations(
+                () -> senders.stream().mapToLong(OnceSender::attemptCount).sum());
     }
 
     @Override
     public void begin() {
         senders.forEach(this::think);
-    }
-
-    @Override
-    public long operationCount() {
-        return senders.stream().mapToLong(OnceSender::attemptCount).sum();
     }
 
     private void think(OnceSender sender) {
@@ -156,9 +150,8 @@ public final class OnceClients implements ClusterWorkload {
         });
     }
 
-    private void committed(PartitionId partition, Entry entry) {
-        if (partition.equals(PartitionId.SYSTEM) || entry.kind() != Entry.Kind.EFFECTS) return;
-        boolean isSweep = WriteSet.decode(new ByteSource(entry.payload())).changes().stream()
+    private void committed(WriteSet writes) {
+        boolean isSweep = writes.changes().stream()
                 .anyMatch(change -> change instanceof WriteSet.Change.Delete gone && KeptRows.isOnce(gone.key()));
         if (isSweep) run.count("a token is swept");
     }

@@ -11,7 +11,6 @@ import io.quorate.sim.workload.Replies;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /// A client that sends a request again and again, to any node, until it has a reply that is final.
 final class OnceSender {
@@ -33,7 +32,7 @@ final class OnceSender {
     private long attemptCount;
 
     /// The request without a final reply; empty if there is none.
-    private List<String[]> open = List.of();
+    private String open = "";
 
     private String lastHeard = "nothing";
 
@@ -55,15 +54,13 @@ final class OnceSender {
     ///
     /// @param then takes the final reply to the last command
     void send(String commands, Consumer<Reply> then) {
-        open = Stream.of(commands.split("; ", -1))
-                .map(command -> command.split(" ", -1))
-                .toList();
+        open = commands;
         attempt(then);
     }
 
     private void attempt(Consumer<Reply> then) {
         long timeout = chance.oneIn(8) ? chance.between(1, IMPATIENT_NANOS_MAX) : TIMEOUT_NANOS;
-        if (client.askAll("node " + chance.below(NODE_NAMES), timeout, reply -> take(reply, then), open)) {
+        if (client.ask("node " + chance.below(NODE_NAMES), timeout, open, reply -> take(reply, then))) {
             attemptCount++;
         } else {
             repeat(then);
@@ -72,7 +69,7 @@ final class OnceSender {
 
     private void take(Optional<Reply> reply, Consumer<Reply> then) {
         if (reply.isPresent() && isFinal(reply.get())) {
-            open = List.of();
+            open = "";
             then.accept(reply.get());
             return;
         }
@@ -91,6 +88,6 @@ final class OnceSender {
 
     @Override
     public String toString() {
-        return open.stream().map(words -> String.join(" ", words)).toList() + ", answered last with " + lastHeard;
+        return open + ", answered last with " + lastHeard;
     }
 }

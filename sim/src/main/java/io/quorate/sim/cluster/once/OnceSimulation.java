@@ -6,7 +6,6 @@ import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Plan;
-import io.quorate.sim.run.SeedResult;
 import java.util.List;
 
 /// Runs seeds of a cluster whose clients repeat their writes under `ONCE`, through any node. Each write must be carried
@@ -20,13 +19,12 @@ public final class OnceSimulation {
             "an uncertain write is repeated",
             "the power of all nodes goes");
 
-    public static final Plan PLAN = new Plan(Rule.of(Rule.Part.ONCE), RARE_EVENTS, OnceSimulation::run);
+    public static final Plan PLAN =
+            new Plan(Rule.of(Rule.Part.ONCE), RARE_EVENTS, ClusterRun.runner(OnceSimulation::cluster));
 
     private OnceSimulation() {}
 
-    private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<NodeProcess>(
-                        seed, rules, (run, its) -> new NodeCluster(run, its).with(new OnceClients(run)))
-                .run();
+    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
+        return new NodeCluster(run, rules).with(new OnceClients(run));
     }
 }

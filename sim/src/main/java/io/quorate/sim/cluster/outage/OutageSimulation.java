@@ -1,11 +1,8 @@
 package io.quorate.sim.cluster.outage;
 
 import io.quorate.core.rule.Rule;
-import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.harness.ClusterRun;
-import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Plan;
-import io.quorate.sim.run.SeedResult;
 import java.util.List;
 
 /// Runs seeds of a cluster that loses nodes for good, so that tables lose their majority: see [OutageWorkload].
@@ -19,11 +16,7 @@ public final class OutageSimulation {
     public static final Plan PLAN = new Plan(
             List.of(Rule.REBUILD_HEARS_ALL_SURVIVORS, Rule.DROPPED_KEYS_ARE_ERASED),
             RARE_EVENTS,
-            OutageSimulation::run);
+            ClusterRun.runner(OutageWorkload::cluster));
 
     private OutageSimulation() {}
-
-    private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<NodeProcess>(seed, rules, OutageWorkload::cluster).run();
-    }
 }

@@ -19,7 +19,6 @@ import io.quorate.core.table.PlacementClass;
 import io.quorate.core.table.Preset;
 import io.quorate.core.table.TableName;
 import io.quorate.core.table.Zones;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.fault.RollingUpgrade;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
@@ -71,7 +70,6 @@ final class OutageWorkload implements ClusterWorkload {
 
     private final ClusterRun<NodeProcess> run;
     private final Chance chance;
-    private final ControlPlaneView<NodeProcess> view;
     private final NodeClient operator;
     private final List<NodeClient> writers = new ArrayList<>();
     private final List<SimNode<NodeProcess>> lost = new ArrayList<>();
@@ -100,9 +98,9 @@ final class OutageWorkload implements ClusterWorkload {
     private OutageWorkload(ClusterRun<NodeProcess> run) {
         this.run = run;
         chance = run.chance();
-        view = new ControlPlaneView<>(run.fleet());
         operator = new NodeClient(run, Connection.Kind.PLAIN);
         for (int i = 0; i < WRITER_COUNT; i++) writers.add(new NodeClient(run, Connection.Kind.PLAIN));
+        run.countOperations(() -> operationCount);
     }
 
     // ---- The storm ----
@@ -120,24 +118,22 @@ final class OutageWorkload implements ClusterWorkload {
         List<String> table = chance.oneOf(TABLES);
         String key = table.getFirst() + ":" + ++operationCount;
         if (!isOpen(table)) {
-            if (run.isOpen()) writer.ask(key, WRITE_NANOS, _ -> {}, creation(table));
+            if (run.isOpen()) writer.ask(key, WRITE_NANOS, creation(table), _ -> {});
             return;
         }
         writer.ask(
                 key,
                 2 * WRITE_NANOS,
-                reply -> reply.filter(Reply.OK::equals).ifPresent(_ -> written.add(key)),
-                "SET",
-                key,
-                "v");
+                "SET " + key + " v",
+                reply -> reply.filter(Reply.OK::equals).ifPresent(_ -> written.add(key)));
     }
 
     private boolean isOpen(List<String> table) {
-        return NodeCluster.isOpen(run.fleet(), table.getFirst());
+        return NodeCluster.isOpen(run, table.getFirst());
     }
 
     private boolean hasLeaders(List<String> table) {
-        return view.newest()
+        return run.metadata()
                 .tables()
                 .find(table.getFirst())
                 .orElseThrow()
@@ -146,15 +142,8 @@ final class OutageWorkload implements ClusterWorkload {
                 .isEmpty();
     }
 
-    private static String[] creation(List<String> table) {
-        List<String> words = new ArrayList<>(List.of("TABLE", "CREATE"));
-        words.addAll(table);
-        return words.toArray(String[]::new);
-    }
-
-    @Override
-    public long operationCount() {
-        return operationCount;
+    private static String creation(List<String> table) {
+        return "TABLE CREATE " + String.join(" ", table);
     }
 
     // ---- The outage ----
@@ -167,23 +156,23 @@ final class OutageWorkload implements ClusterWorkload {
         if (run.fleet().nodes().size() > 3) removeBesideSilentNode();
         loseNodes();
         await("the change of a table", () -> {
-            askHastily("TABLE", "ALTER", ALTERED.getFirst(), "replication=log");
+            askHastily("TABLE ALTER " + ALTERED.getFirst() + " replication=log");
             return hasLeaders(ALTERED);
         });
-        if (chance.oneIn(4)) pass(REPLY_NANOS); // the change is given up for the client
+        if (chance.oneIn(4)) run.pass(REPLY_NANOS); // the change is given up for the client
         for (String table : DROPPED) {
-            askHastily("TABLE", "DROP", table, "FORCE");
-            pass(NOTICE_NANOS);
+            askHastily("TABLE DROP " + table + " FORCE");
+            run.pass(NOTICE_NANOS);
             await("a forced drop", () -> {
-                ask("TABLE", "DROP", table, "FORCE");
-                return view.newest().tables().find(table).isEmpty();
+                ask("TABLE DROP " + table + " FORCE");
+                return run.metadata().tables().find(table).isEmpty();
             });
         }
         if (chance.oneIn(4)) {
             run.count("a node returns after a table was dropped without it");
             startLost();
         } else {
-            watchRebuilds(view.newest());
+            watchRebuilds(run.metadata());
             if (lost.size() < run.fleet().nodes().size() / 2) restartSurvivorLate();
             lost.forEach(this::giveUp);
             await("the rebuild", this::isInPlace);
@@ -195,7 +184,7 @@ final class OutageWorkload implements ClusterWorkload {
         for (List<String> table : TABLES) {
             await(
                     "a write to " + table,
-                    () -> ask("SET", table.getFirst() + ":new", "v").equals(Reply.OK));
+                    () -> ask("SET " + table.getFirst() + ":new v").equals(Reply.OK));
         }
     }
 
@@ -207,18 +196,20 @@ final class OutageWorkload implements ClusterWorkload {
     }
 
     private boolean isInPlace() {
-        Metadata now = view.newest();
+        Metadata now = run.metadata();
         var ring = new Ring(now.members().takingPart(), now.partitioning());
         boolean areCopiesComplete = now.placements().byId().values().stream()
                 .allMatch(placement -> placement.partitions().stream()
                         .allMatch(state ->
                                 !state.isChanging() && state.current().size() == ring.replicaCount(placement.of())));
-        return areCopiesComplete && view.isServing() && lost.stream().noneMatch(node -> now.isInvolved(node.id()));
+        return areCopiesComplete
+                && NodeCluster.isServing(run)
+                && lost.stream().noneMatch(node -> now.isInvolved(node.id()));
     }
 
     /// Asks for the removal of a node whose copy of the table `two` would go to a silent node.
     private void removeBesideSilentNode() {
-        Metadata now = view.newest();
+        Metadata now = run.metadata();
         Placement two = now.placements().of(new PlacementClass(2, Zones.ANY)).orElseThrow();
         int number = chance.below(two.partitions().size());
         List<Member> members = new ArrayList<>(now.members().takingPart());
@@ -229,7 +220,7 @@ final class OutageWorkload implements ClusterWorkload {
         var id = new PartitionId(two.id(), number);
         SimNode<NodeProcess> silent = run.fleet().find(added.getFirst()).orElseThrow();
         silent.kill();
-        pass(NOTICE_NANOS);
+        run.pass(NOTICE_NANOS);
         run.fleet()
                 .process(before.getLast())
                 .filter(asked -> !asked.node().isAlive(silent.id()))
@@ -253,7 +244,7 @@ final class OutageWorkload implements ClusterWorkload {
     /// Ends the process of a node that shares a partition of two copies with a lost one, until after the removal.
     private void restartSurvivorLate() {
         List<NodeId> survivors = new ArrayList<>();
-        view.newest().placements().forEach((_, state) -> {
+        run.metadata().placements().forEach((_, state) -> {
             if (state.established().size() == 2
                     && state.involves(lost.getFirst().id()))
                 survivors.addAll(state.established().nodes());
@@ -264,7 +255,7 @@ final class OutageWorkload implements ClusterWorkload {
                 .flatMap(run.fleet()::find)
                 .ifPresent(node -> {
                     node.kill();
-                    pass(NOTICE_NANOS);
+                    run.pass(NOTICE_NANOS);
                     run.after(NOTICE_NANOS, () -> run.start(node));
                 });
     }
@@ -272,9 +263,9 @@ final class OutageWorkload implements ClusterWorkload {
     private void loseNodes() {
         List<SimNode<NodeProcess>> left = new ArrayList<>(run.fleet().nodes());
         SimNode<NodeProcess> behind = left.remove(chance.below(left.size()));
-        pass(2_000_000_000L);
+        run.pass(2_000_000_000L);
         run.fleet().cutOff(behind.id(), true, true);
-        pass(chance.between(1_000_000_000L, 5_000_000_000L));
+        run.pass(chance.between(1_000_000_000L, 5_000_000_000L));
         long lostCount = chance.between(1, run.fleet().nodes().size() / 2);
         while (lost.size() < lostCount) lost.add(left.remove(chance.below(left.size())));
         lost.forEach(SimNode::kill);
@@ -303,13 +294,13 @@ final class OutageWorkload implements ClusterWorkload {
         await("the removal of " + node.id(), () -> {
             NodeProcess asked = chance.oneOf(run.fleet().processes().toList());
             // The words of an attempt count even if its reply is lost.
-            if (wish.judge(view.newest(), run.fleet()::isUp) instanceof Rearrangement.Answer.Make make) {
+            if (wish.judge(run.metadata(), run.fleet()::isUp) instanceof Rearrangement.Answer.Make make) {
                 forecast.addAll(make.words().lines().toList());
             }
             List<MemberRequests.Outcome> outcomes = new ArrayList<>();
             asked.life().after(0, () -> asked.node().members().ask(wish, outcomes::add));
             run.await(() -> !outcomes.isEmpty(), REPLY_NANOS);
-            return !view.newest().members().isPresent(node.id());
+            return !run.metadata().members().isPresent(node.id());
         });
     }
 
@@ -324,7 +315,7 @@ final class OutageWorkload implements ClusterWorkload {
         run.count("a node that was given up returns");
         List<SimNode<NodeProcess>> nodes = List.copyOf(lost);
         startLost();
-        pass(5_000_000_000L);
+        run.pass(5_000_000_000L);
         lost.addAll(nodes);
         lost.forEach(SimNode::kill);
     }
@@ -332,7 +323,7 @@ final class OutageWorkload implements ClusterWorkload {
     private void read(String key) {
         String table = key.substring(0, key.indexOf(':'));
         await("a read of " + key, () -> {
-            Reply reply = ask("GET", key);
+            Reply reply = ask("GET " + key);
             if (reply instanceof Reply.Error) return false;
             boolean isThere = reply instanceof Reply.Bulk;
             if (DROPPED.contains(table)) {
@@ -351,25 +342,21 @@ final class OutageWorkload implements ClusterWorkload {
     }
 
     /// Sends a request, and leaves before the reply.
-    private void askHastily(String... words) {
-        new NodeClient(run, Connection.Kind.PLAIN).ask("", WRITE_NANOS, _ -> {}, words);
+    private void askHastily(String line) {
+        new NodeClient(run, Connection.Kind.PLAIN).ask("", WRITE_NANOS, line, _ -> {});
     }
 
-    private Reply ask(String... words) {
+    private Reply ask(String line) {
         List<Optional<Reply>> replies = new ArrayList<>();
-        if (operator.ask("", REPLY_NANOS, replies::add, words)) run.await(() -> !replies.isEmpty(), 2 * REPLY_NANOS);
+        if (operator.ask("", REPLY_NANOS, line, replies::add)) run.await(() -> !replies.isEmpty(), 2 * REPLY_NANOS);
         return replies.stream().flatMap(Optional::stream).findFirst().orElse(Reply.error("ERR no reply"));
     }
 
     private void await(String what, BooleanSupplier attempt) {
         long until = run.nowNanos() + STEP_NANOS_MAX;
         while (run.isClean() && !attempt.getAsBoolean()) {
-            if (run.nowNanos() > until) run.violate(what + " has not ended: " + view.newest());
-            pass(LOOK_NANOS);
+            if (run.nowNanos() > until) run.violate(what + " has not ended: " + run.metadata());
+            run.pass(LOOK_NANOS);
         }
-    }
-
-    private void pass(long nanos) {
-        run.runUntil(run.nowNanos() + nanos);
     }
 }

@@ -2,7 +2,7 @@
 ///
 /// Begin at [OutageSimulation].
 ///
-/// May use `cluster.control`, `cluster.fault`, `cluster.harness`, `cluster.node`, `core`, `machine`, `run`.
+/// May use `cluster.fault`, `cluster.harness`, `cluster.node`, `core`, `machine`, `run`.
 @NullMarked
 package io.quorate.sim.cluster.outage;
 

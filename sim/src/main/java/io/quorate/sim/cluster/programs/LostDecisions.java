@@ -66,11 +66,6 @@ final class LostDecisions {
         long nanos = TxnLimits.PATIENCE_NANOS * 5 / 4;
         nextNanos = run.nowNanos() + nanos + REST_NANOS;
         run.count(STRUCK);
-        run.after(
-                nanos,
-                run.fleet()
-                        .network()
-                        .hold(message ->
-                                message.to().equals(node) && message.kind() == MessageKind.TRANSACTIONS.code()));
+        run.hold(nanos, message -> message.to().equals(node) && message.kind() == MessageKind.TRANSACTIONS.code());
     }
 }

@@ -97,17 +97,11 @@ final class ProgramRun {
 
     private void received(Reply push) {
         if (!isListening) return;
-        byte[] payload = push instanceof Reply.Shared shared
-                ? shared.encoded(ProgramRun::payloadOf)
-                : payloadOf((Reply.Push) push);
-        String message = new String(payload, StandardCharsets.UTF_8);
+
+        String message = Replies.message(push);
         transcript.received(message);
         run.count(REACTED);
         converse(List.of(Objects.requireNonNull(program.reactions().get(message))), _ -> {});
-    }
-
-    private static byte[] payloadOf(Reply.Push push) {
-        return Replies.toString(push.elements().getLast()).getBytes(StandardCharsets.UTF_8);
     }
 
     /// Repeats a pipeline until none of its requests fails.

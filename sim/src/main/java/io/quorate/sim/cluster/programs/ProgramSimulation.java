@@ -12,12 +12,13 @@ import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.transactions.CommitFaults;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.run.Plan;
-import io.quorate.sim.run.SeedResult;
 import java.util.List;
 
 /// Runs seeds of a cluster that must answer generated programs as one Redis does. The seed draws the tables, the
 /// shards, `pipeline-order`, the node of each connection, and whether keys move meanwhile.
 public final class ProgramSimulation {
+    private static final long STORM_NANOS_MIN = 20_000_000_000L;
+
     private static final List<String> RARE_EVENTS = List.of(
             ProgramWorkload.EXPLAINED,
             ProgramWorkload.UNCERTAIN,
@@ -32,22 +33,16 @@ public final class ProgramSimulation {
 
     /// Stories test some rules: a transcript does not show since when a client has waited, and few seeds have a
     /// fault just while a request publishes.
-    public static final Plan PLAN = new Plan(Rule.of(Rule.Part.ORDER), RARE_EVENTS, ProgramSimulation::run)
+    public static final Plan PLAN = new Plan(
+                    Rule.of(Rule.Part.ORDER),
+                    RARE_EVENTS,
+                    ClusterRun.runner(ProgramSimulation::cluster, STORM_NANOS_MIN))
             .tested(Rule.SHARING_SPARES_WAITERS, "OrderStoryTest.aWaiterGetsTheElementBeforeALaterPopOfThePipeline")
             .tested(Rule.MESSAGE_AWAITS_COMMIT, "OrderStoryTest.aLostTransactionPublishesNothing")
             .tested(Rule.MESSAGE_RETURNS_WITH_REPLIES, "OrderStoryTest.theMessageOfAForwardedRequestKeepsItsPlace")
             .tested(Rule.MESSAGE_IS_NOT_REPEATED, "OrderStoryTest.aReadThatPublishesIsNotRepeatedIfItsReplyIsLost");
 
-    private static final long STORM_NANOS_MIN = 20_000_000_000L;
-
-    /// Time in which a cluster forms, and creates its tables.
-    private static final long HEAD_START_NANOS = 4_000_000_000L;
-
     private ProgramSimulation() {}
-
-    private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<NodeProcess>(seed, rules, ProgramSimulation::cluster).run(STORM_NANOS_MIN, 0);
-    }
 
     private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
         Chance chance = run.chance().split();
@@ -63,7 +58,7 @@ public final class ProgramSimulation {
         cluster.with(new Convergence(run))
                 .with(ordering)
                 .with(new ProgramWorkload(run, ordering))
-                .with(() -> run.runUntil(HEAD_START_NANOS));
+                .withHeadStart();
         return chance.oneIn(3) ? cluster.with(new CommitFaults(run)) : cluster;
     }
 }

@@ -1,7 +1,6 @@
 package io.quorate.sim.cluster.programs;
 
 import io.quorate.core.table.TableName;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.Callers;
@@ -61,7 +60,6 @@ final class ProgramWorkload implements ClusterWorkload {
     private final ClusterRun<NodeProcess> run;
     private final Chance chance;
     private final Callers callers;
-    private final ControlPlaneView<NodeProcess> view;
     private final Ordering ordering;
     private final LostDecisions faults;
     private final List<String> prefixes = new ArrayList<>(List.of(""));
@@ -87,10 +85,10 @@ final class ProgramWorkload implements ClusterWorkload {
         chance = run.chance().split();
         callers = new Callers(run);
         faults = new LostDecisions(run);
-        view = new ControlPlaneView<>(run.fleet());
         IntStream.range(0, DATABASE_COUNT)
                 .filter(database -> database % 2 == 0 && database != SHARED_DATABASE)
                 .forEach(emptyDatabases::add);
+        run.countOperations(() -> requestCount);
     }
 
     @Override
@@ -101,7 +99,7 @@ final class ProgramWorkload implements ClusterWorkload {
             callers.create(definition + (chance.oneIn(4) ? " max-bytes=1gib" : ""), () -> {
                 prefixes.add(table + ":");
                 if (definition.endsWith("range"))
-                    callers.ask(callers.newClient(), _ -> {}, "TABLE", "SPLIT", table, table + ":5");
+                    callers.ask(callers.newClient(), "TABLE SPLIT " + table + " " + table + ":5", _ -> {});
             });
         }
         for (int i = 0; i < LANES; i++) repeat();
@@ -110,7 +108,7 @@ final class ProgramWorkload implements ClusterWorkload {
     private void repeat() {
         run.after(chance.between(1, THINK_NANOS_MAX), () -> {
             if (!run.isOpen()) return;
-            if (view.newest().index() == 0 || run.fleet().processes().findAny().isEmpty()) repeat();
+            if (run.metadata().index() == 0 || run.fleet().processes().findAny().isEmpty()) repeat();
             else runProgram(anyScope(), this::repeat);
         });
     }
@@ -131,7 +129,7 @@ final class ProgramWorkload implements ClusterWorkload {
     }
 
     private Scope scope(int database, Ownership ownership) {
-        String table = view.newest()
+        String table = run.metadata()
                 .tables()
                 .find(RANGE_TABLE)
                 .filter(entry -> prefixes.contains(RANGE_TABLE + ":")
@@ -150,7 +148,7 @@ final class ProgramWorkload implements ClusterWorkload {
                 ordering,
                 faults,
                 Generator.draw(chance.split(), repertoire(), scope, ++programCount));
-        long metadataIndex = view.newest().index();
+        long metadataIndex = run.metadata().index();
         boolean followsFlawless = !run.isOpen() && flawlessCount > 0;
         runningCount++;
         program.begin(transcript -> {
@@ -158,7 +156,7 @@ final class ProgramWorkload implements ClusterWorkload {
             requestCount += transcript.requestCount();
             flawlessCount = transcript.failed().isEmpty() ? flawlessCount + 1 : 0;
             boolean isCalm =
-                    followsFlawless && flawlessCount > 0 && view.newest().index() == metadataIndex;
+                    followsFlawless && flawlessCount > 0 && run.metadata().index() == metadataIndex;
             judge(transcript, isCalm, ownsDatabase);
             if (ownsDatabase && !transcript.hasUncertainWrite()) emptyDatabases.add(scope.database());
             then.run();
@@ -179,11 +177,6 @@ final class ProgramWorkload implements ClusterWorkload {
             }
             case Finding.Wrong(String report) -> run.violate(report);
         }
-    }
-
-    @Override
-    public long operationCount() {
-        return requestCount;
     }
 
     @Override
@@ -218,6 +211,6 @@ final class ProgramWorkload implements ClusterWorkload {
     }
 
     private void awaitPrograms() {
-        if (!run.await(() -> runningCount == 0, PATIENCE_NANOS)) run.violate("a program does not end in the calm");
+        run.expect(() -> runningCount == 0, "a program does not end in the calm");
     }
 }

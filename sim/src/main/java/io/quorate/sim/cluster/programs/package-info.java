@@ -1,7 +1,7 @@
 /// The profile `programs`: a cluster must answer generated programs as one Redis does. Begin at [ProgramSimulation].
 ///
-/// May use `cluster.control`, `cluster.harness`, `cluster.moves`, `cluster.node`, `cluster.transactions`, `core`,
-/// `fault`, `machine`, `program`, `run`, `workload`.
+/// May use `cluster.harness`, `cluster.moves`, `cluster.node`, `cluster.transactions`, `core`, `fault`, `machine`,
+/// `program`, `run`, `workload`.
 @NullMarked
 package io.quorate.sim.cluster.programs;
 

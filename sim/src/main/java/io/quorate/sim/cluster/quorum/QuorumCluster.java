@@ -113,6 +113,7 @@ public final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
                 whole.fillAt(() -> run.isOpen() ? SLOW_BYTES_A_SECOND : 0);
         });
         for (NodeId id : ids) run.fleet().add(node(id, settings));
+        run.countOperations(() -> operationCount);
     }
 
     private static QuorumWork anyWork(QuorumTable table, Chance chance) {
@@ -212,13 +213,8 @@ public final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
             return;
         }
         operationCount++;
-        work.next(client).send(chance.oneOf(ready), next);
+        work.act(client, chance.oneOf(ready), next);
         run.after(PATIENCE_NANOS, next);
-    }
-
-    @Override
-    public long operationCount() {
-        return operationCount;
     }
 
     // ---- The calm ----
@@ -247,12 +243,12 @@ public final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
 
     @Override
     public void check() {
-        run.runUntil(run.nowNanos() + PATIENCE_NANOS);
+        run.pass(PATIENCE_NANOS);
         if (!run.await(this::isEqual, CONVERGE_NANOS_MAX, COMPARE_NANOS)) {
             run.violate("Q3: the replicas do not become equal: " + describe());
             return;
         }
-        run.runUntil(run.nowNanos() + SETTLE_NANOS); // a process may show its rows as they were some time ago
+        run.pass(SETTLE_NANOS); // a process may show its rows as they were some time ago
         SortedMap<RowKey, Cell> rows = rows(plan.seats().current().getFirst());
         reach.checkAnswered(CONVERGE_NANOS_MAX);
         work.check(rows);
@@ -284,22 +280,5 @@ public final class QuorumCluster implements ClusterRun.Scenario<QuorumProcess> {
 
     private SortedMap<RowKey, Cell> rows(NodeId node) {
         return run.fleet().process(node).map(QuorumProcess::rows).orElseGet(Collections::emptySortedMap);
-    }
-
-    @Override
-    public Optional<String> verdict() {
-        return Optional.empty();
-    }
-
-    // ---- Faults of leaders, which there are none of ----
-
-    @Override
-    public void rush() {
-        // Every client already asks any replica.
-    }
-
-    @Override
-    public Optional<SimNode<QuorumProcess>> usurp() {
-        return Optional.empty();
     }
 }

@@ -39,13 +39,15 @@ public final class QuorumCounters implements QuorumWork {
     }
 
     @Override
-    public Act next(int client) {
+    public void act(int client, At at, Runnable done) {
         int key = chance.below(KEYS);
-        if (chance.oneIn(3)) return (at, done) -> read(at, key, done);
+        if (chance.oneIn(3)) {
+            read(at, key, done);
+            return;
+        }
         long amount = chance.between(1, 9);
-        return chance.oneIn(2)
-                ? (at, done) -> add(at, key, amount, done)
-                : (at, done) -> addAndCount(at, key, amount, done);
+        if (chance.oneIn(2)) add(at, key, amount, done);
+        else addAndCount(at, key, amount, done);
     }
 
     private void add(At at, int key, long amount, Runnable done) {

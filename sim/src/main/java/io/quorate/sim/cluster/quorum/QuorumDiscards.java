@@ -1,10 +1,8 @@
 package io.quorate.sim.cluster.quorum;
 
-import io.quorate.core.identity.NodeId;
 import io.quorate.core.merge.Cell;
 import io.quorate.core.merge.Latest;
 import io.quorate.core.merge.Stamp;
-import io.quorate.core.quorum.Answer;
 import io.quorate.core.quorum.Copy;
 import io.quorate.core.quorum.Discard;
 import io.quorate.core.quorum.Found;
@@ -12,8 +10,8 @@ import io.quorate.core.quorum.QuorumReplica;
 import io.quorate.core.store.RowKey;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// Checks that replicas note what last write wins has thrown away, and no more.
 ///
@@ -61,24 +59,13 @@ final class QuorumDiscards {
         unreadCount++;
         byte[] end = row.bytes().clone();
         end[end.length - 1]++;
-        at.read(row, new RowKey(end), 1, 1, new Answer<>() {
-            @Override
-            public void done(Found found, SortedSet<NodeId> replicas) {
-                unreadCount--;
-                if (!(found.rows().get(row) instanceof Latest last)) return;
-                written.forEach((other, its) -> its.isReplaced |= its.row.equals(row) && last.hasSeen(other));
-            }
-
-            @Override
-            public void uncertain(String why) {
-                // Not known: what was replaced is not checked.
-            }
-
-            @Override
-            public void refused(String why) {
-                // As above.
-            }
-        });
+        Consumer<Found> then = found -> {
+            unreadCount--;
+            if (!(found.rows().get(row) instanceof Latest last)) return;
+            written.forEach((other, its) -> its.isReplaced |= its.row.equals(row) && last.hasSeen(other));
+        };
+        // If the read fails, it is not known what was replaced, and that is not checked.
+        at.read(row, new RowKey(end), 1, 1, new LocalRead(then, () -> {}));
     }
 
     /// @param rows the rows in the end

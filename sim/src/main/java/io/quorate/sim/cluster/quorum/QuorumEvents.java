@@ -3,7 +3,6 @@ package io.quorate.sim.cluster.quorum;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.merge.Cell;
 import io.quorate.core.partition.HashSlot;
-import io.quorate.core.quorum.Answer;
 import io.quorate.core.quorum.CellRow;
 import io.quorate.core.quorum.ClosedTime;
 import io.quorate.core.quorum.Found;
@@ -17,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Events in a table with `conflict=lww`, each in a row of its own, and times that are closed meanwhile.
@@ -51,11 +50,12 @@ public final class QuorumEvents implements QuorumWork {
     }
 
     @Override
-    public Act next(int client) {
+    public void act(int client, At at, Runnable done) {
         operationCount++;
-        if (client == 0) return (at, done) -> at.replica().close(closed -> take(closed, done));
-        if (client == 1) return this::read;
-        return chance.oneIn(4) ? this::write : (_, done) -> done.run();
+        if (client == 0) at.replica().close(closed -> take(closed, done));
+        else if (client == 1) read(at, done);
+        else if (chance.oneIn(4)) write(at, done);
+        else done.run();
     }
 
     private void write(At at, Runnable done) {
@@ -85,23 +85,10 @@ public final class QuorumEvents implements QuorumWork {
 
     private void read(At at, Runnable done) {
         long time = closedTime;
-        at.replica().read(CellRow.startOf(0), CellRow.startOf(HashSlot.COUNT), ROWS_MAX, 1, new Answer<Found>() {
-            @Override
-            public void done(Found found, SortedSet<NodeId> replicas) {
-                if (found.end().isEmpty()) seen.add(new Seen(at.node(), time, upTo(time, found.rows())));
-                done.run();
-            }
-
-            @Override
-            public void uncertain(String why) {
-                done.run();
-            }
-
-            @Override
-            public void refused(String why) {
-                done.run();
-            }
-        });
+        Consumer<Found> then = found -> {
+            if (found.end().isEmpty()) seen.add(new Seen(at.node(), time, upTo(time, found.rows())));
+        };
+        at.replica().read(CellRow.startOf(0), CellRow.startOf(HashSlot.COUNT), ROWS_MAX, 1, new LocalRead(then, done));
     }
 
     private void closeInTheCalm() {
@@ -113,7 +100,7 @@ public final class QuorumEvents implements QuorumWork {
                 .toList();
         for (int i = 0; i < TRIES_MAX && closedTime == before; i++) {
             replicas.get(i % replicas.size()).close(closed -> take(closed, () -> {}));
-            run.runUntil(run.nowNanos() + TRY_NANOS);
+            run.pass(TRY_NANOS);
         }
         if (closedTime == before) run.violate("no time is closed in the calm: " + last);
     }

@@ -45,10 +45,9 @@ public final class QuorumMembers implements QuorumWork {
     }
 
     @Override
-    public Act next(int client) {
-        if (removable.isEmpty() || chance.oneIn(2)) return this::add;
-        Member member = removable.remove(chance.below(removable.size()));
-        return (at, done) -> remove(at, member, done);
+    public void act(int client, At at, Runnable done) {
+        if (removable.isEmpty() || chance.oneIn(2)) add(at, done);
+        else remove(at, removable.remove(chance.below(removable.size())), done);
     }
 
     private void add(At at, Runnable done) {

@@ -36,11 +36,10 @@ public final class QuorumRegisters implements QuorumWork {
     }
 
     @Override
-    public Act next(int client) {
+    public void act(int client, At at, Runnable done) {
         int key = chance.below(KEYS);
-        if (chance.oneIn(2)) return (at, done) -> read(at, key, done);
-        Optional<String> value = chance.oneIn(5) ? Optional.empty() : Optional.of("v" + ++lastValue);
-        return (at, done) -> write(at, key, value, done);
+        if (chance.oneIn(2)) read(at, key, done);
+        else write(at, key, chance.oneIn(5) ? Optional.empty() : Optional.of("v" + ++lastValue), done);
     }
 
     private void write(At at, int key, Optional<String> value, Runnable done) {

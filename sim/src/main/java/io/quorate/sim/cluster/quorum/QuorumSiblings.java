@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /// Values in a table with `conflict=siblings`. A write replaces exactly the values that its client has read.
 public final class QuorumSiblings implements QuorumWork {
@@ -45,24 +46,17 @@ public final class QuorumSiblings implements QuorumWork {
     }
 
     @Override
-    public Act next(int client) {
-        operationCount++;
+    public void act(int client, At at, Runnable done) {
         int key = chance.below(KEYS);
-        String value = "v" + operationCount;
-        return (at, done) -> {
-            boolean[] isRead = {false};
-            table.read(
-                    at,
-                    rows.get(key),
-                    cell -> {
-                        isRead[0] = true;
-                        Dotted shown = cell.map(Dotted.class::cast).orElse(Dotted.EMPTY);
-                        write(at, key, value, shown, done);
-                    },
-                    () -> {
-                        if (!isRead[0]) done.run();
-                    });
+        String value = "v" + ++operationCount;
+        boolean[] isRead = {false};
+        Consumer<Optional<Cell>> then = cell -> {
+            isRead[0] = true;
+            write(at, key, value, cell.map(Dotted.class::cast).orElse(Dotted.EMPTY), done);
         };
+        table.read(at, rows.get(key), then, () -> {
+            if (!isRead[0]) done.run();
+        });
     }
 
     private void write(At at, int key, String value, Dotted shown, Runnable done) {

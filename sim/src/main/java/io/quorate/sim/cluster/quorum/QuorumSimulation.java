@@ -1,10 +1,8 @@
 package io.quorate.sim.cluster.quorum;
 
 import io.quorate.core.rule.Rule;
-import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.run.Plan;
-import io.quorate.sim.run.SeedResult;
 import java.util.List;
 
 /// Runs seeds of a cluster with a table that has no leaders.
@@ -17,14 +15,11 @@ public final class QuorumSimulation {
             "frame late");
 
     /// One rule needs a unit test: the time between the two stamps of a write is too short to be met by a read.
-    public static final Plan PLAN = new Plan(Rule.of(Rule.Part.QUORUM), RARE_EVENTS, QuorumSimulation::run)
+    public static final Plan PLAN = new Plan(
+                    Rule.of(Rule.Part.QUORUM), RARE_EVENTS, ClusterRun.<QuorumProcess>runner(QuorumCluster::new))
             .tested(
                     Rule.ONLY_THE_LAST_STAMP_COUNTS,
                     "QuorumReplicaTest.withoutTheRuleAWriteIsAcknowledgedThatNobodyElseHas");
 
     private QuorumSimulation() {}
-
-    private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<QuorumProcess>(seed, rules, QuorumCluster::new).run();
-    }
 }

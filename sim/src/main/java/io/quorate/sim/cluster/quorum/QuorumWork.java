@@ -11,20 +11,15 @@ import java.util.SortedMap;
 
 /// The operations of one kind of table, and what must hold of their answers.
 public interface QuorumWork {
-    /// An operation of a client.
-    interface Act {
-        /// Sends the operation to a replica.
-        ///
-        /// @param at the replica that coordinates it
-        /// @param done called once it is answered, if ever
-        void send(At at, Runnable done);
-    }
 
     /// A running replica.
     record At(NodeId node, QuorumReplica replica, Edits edits) {}
 
-    /// The next operation of a client.
-    Act next(int client);
+    /// Sends the next operation of a client.
+    ///
+    /// @param at the replica that coordinates it
+    /// @param done called once it is answered, if ever
+    void act(int client, At at, Runnable done);
 
     /// Checks what the replicas have noted as thrown away.
     ///

@@ -9,20 +9,18 @@ import io.quorate.core.merge.Cell;
 import io.quorate.core.node.host.Replicas;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.Partitioning;
-import io.quorate.core.quorum.Answer;
 import io.quorate.core.quorum.CellRow;
 import io.quorate.core.quorum.Discard;
 import io.quorate.core.quorum.Edits;
-import io.quorate.core.quorum.Found;
 import io.quorate.core.quorum.QuorumReplica;
 import io.quorate.core.route.RouteConfig;
 import io.quorate.core.shard.leaderless.LeaderlessPartition;
 import io.quorate.core.store.RowKey;
+import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.harness.Machine;
 import io.quorate.sim.cluster.harness.OneTable;
 import io.quorate.sim.cluster.harness.SimNodeEnv;
-import io.quorate.sim.cluster.harness.Surroundings;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.machine.Life;
 import io.quorate.sim.machine.SimStore;
@@ -33,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +65,7 @@ final class SeatedProcess implements QuorumProcess {
             SeatPlan.Knowledge knowledge,
             Settings settings,
             Chance chance,
-            Surroundings around)
+            ClusterRun<?> around)
             throws DamagedLogException {
         env = new SimNodeEnv(self, life, machine.clocks(), around);
         this.knowledge = knowledge;
@@ -104,7 +101,7 @@ final class SeatedProcess implements QuorumProcess {
 
     /// Limits the pace at which new replicas take their rows.
     void fillAt(LongSupplier bytesASecond) {
-        process.runtime().loads().follow(bytesASecond, () -> Long.MAX_VALUE);
+        process.limitMoves(bytesASecond);
     }
 
     // ---- The copy ----
@@ -145,25 +142,12 @@ final class SeatedProcess implements QuorumProcess {
         env.life().after(LOOK_NANOS, this::look);
         if (knowledge.isStorm()) return;
         if (partition != null) lookForDiscards(partition, Optional.empty(), new ArrayList<>());
+        // If the read fails, the next look may succeed.
+        var answer = new LocalRead(found -> rows = new TreeMap<>(found.rows()), () -> {});
         replica()
                 .filter(QuorumReplica::isReady)
                 .ifPresent(replica ->
-                        replica.read(CellRow.startOf(0), CellRow.startOf(HashSlot.COUNT), ROWS_MAX, 1, new Answer<>() {
-                            @Override
-                            public void done(Found found, SortedSet<NodeId> replicas) {
-                                rows = new TreeMap<>(found.rows());
-                            }
-
-                            @Override
-                            public void uncertain(String why) {
-                                // The next look may succeed.
-                            }
-
-                            @Override
-                            public void refused(String why) {
-                                // The next look may succeed.
-                            }
-                        }));
+                        replica.read(CellRow.startOf(0), CellRow.startOf(HashSlot.COUNT), ROWS_MAX, 1, answer));
     }
 
     private void lookForDiscards(LeaderlessPartition in, Optional<RowKey> from, List<Discard> found) {

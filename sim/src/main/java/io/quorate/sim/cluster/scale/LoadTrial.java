@@ -14,7 +14,6 @@ import io.quorate.core.partition.HashSlot;
 import io.quorate.core.route.RouteConfig;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.request.Connection;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.harness.SimNode;
@@ -77,7 +76,6 @@ public final class LoadTrial {
 
     private final int nodeCount;
     private final ClusterRun<NodeProcess> run;
-    private final ControlPlaneView<NodeProcess> view;
     private final Map<NodeId, OpenConnection> connections = new TreeMap<>();
     private long sentCount;
     private long answeredCount;
@@ -98,7 +96,6 @@ public final class LoadTrial {
                     RouteConfig.DEFAULT,
                     _ -> config());
         });
-        view = new ControlPlaneView<>(run.fleet());
         run.fleet().network().deliverWithin(DELAY_NANOS);
         for (SimNode<NodeProcess> node : run.fleet().nodes()) {
             node.machine().heal();
@@ -106,7 +103,7 @@ public final class LoadTrial {
             node.machine().store().answerWithin(DELAY_NANOS);
             run.start(node);
         }
-        await("leaders", view::isServing);
+        await("leaders", () -> NodeCluster.isServing(run));
         balance();
     }
 
@@ -137,30 +134,30 @@ public final class LoadTrial {
 
     private void balance() {
         var loads = new EvenLoads();
-        for (List<Change> pins = loads.next(view.newest()); !pins.isEmpty(); pins = loads.next(view.newest())) {
-            long last = view.newest().index() + pins.size();
-            pins.forEach(view.controller().orElseThrow().running()::propose);
-            await("the pins", () -> view.newest().index() >= last);
+        for (List<Change> pins = loads.next(run.metadata()); !pins.isEmpty(); pins = loads.next(run.metadata())) {
+            long last = run.metadata().index() + pins.size();
+            pins.forEach(NodeCluster.controller(run).orElseThrow().running()::propose);
+            await("the pins", () -> run.metadata().index() >= last);
             await("the balanced replicas", this::areReplicasInPlace);
         }
 
         // Leads follow their pins after the replicas, and as far as the bound on their number allows.
         long index;
         do {
-            index = view.newest().index();
-            run.runUntil(run.nowNanos() + 3 * SECOND / 2);
-        } while (run.isClean() && view.newest().index() > index);
-        await("leaders", view::isServing);
+            index = run.metadata().index();
+            run.pass(3 * SECOND / 2);
+        } while (run.isClean() && run.metadata().index() > index);
+        await("leaders", () -> NodeCluster.isServing(run));
     }
 
     private Placement placement() {
-        return view.newest().placements().byId().firstEntry().getValue();
+        return run.metadata().placements().byId().firstEntry().getValue();
     }
 
     private boolean areReplicasInPlace() {
         Placement placement = placement();
         if (placement.partitions().stream().anyMatch(PartitionState::isChanging)) return false;
-        Ring ring = Ring.of(view.newest());
+        Ring ring = Ring.of(run.metadata());
         return IntStream.range(0, placement.partitions().size())
                 .allMatch(number -> ring.replicas(placement, number)
                         .containsAll(
@@ -232,10 +229,10 @@ public final class LoadTrial {
     public Duration repair() {
         run.fleet().processes().forEach(process -> {
             process.node().health().repairAfter(REPAIR_AFTER);
-            process.runtime().loads().follow(() -> MOVE_BYTES_A_SECOND, () -> Long.MAX_VALUE);
+            process.limitMoves(() -> MOVE_BYTES_A_SECOND);
         });
         List<PartitionState> partitions = placement().partitions();
-        NodeId controller = view.controller().orElseThrow().id();
+        NodeId controller = NodeCluster.controller(run).orElseThrow().id();
         NodeId victim = run.fleet().ids().stream()
                 .filter(node -> !node.equals(controller))
                 .sorted(Comparator.comparingLong(node ->

@@ -1,11 +1,8 @@
 package io.quorate.sim.cluster.session;
 
 import io.quorate.core.rule.Rule;
-import io.quorate.core.rule.Rules;
 import io.quorate.sim.cluster.harness.ClusterRun;
-import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Plan;
-import io.quorate.sim.run.SeedResult;
 import java.util.List;
 
 /// Runs seeds of a cluster whose clients read causally at any node, and hand their tokens to each other. A session must
@@ -17,12 +14,9 @@ public final class SessionSimulation {
             "a table is created while sessions run",
             "the power of all nodes goes");
 
-    public static final Plan PLAN = new Plan(Rule.of(Rule.Part.SESSION), RARE_EVENTS, SessionSimulation::run)
+    public static final Plan PLAN = new Plan(
+                    Rule.of(Rule.Part.SESSION), RARE_EVENTS, ClusterRun.runner(SessionWorkload::cluster))
             .tested(Rule.READ_SEES_OWN_WRITES, "OwnWritesStoryTest.aStoryFailsWithoutItsRule");
 
     private SessionSimulation() {}
-
-    private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<NodeProcess>(seed, rules, SessionWorkload::cluster).run();
-    }
 }

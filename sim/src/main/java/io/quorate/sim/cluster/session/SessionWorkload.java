@@ -58,6 +58,7 @@ public final class SessionWorkload implements ClusterWorkload {
         callers = new Callers(run);
         history =
                 new SessionHistory(run::violate, isInDefault() ? "" : table + ":", !options.equals(OPTIONS.getFirst()));
+        run.countOperations(history::operationCount);
     }
 
     /// Sessions in a table of their own, beside other workloads.
@@ -125,12 +126,7 @@ public final class SessionWorkload implements ClusterWorkload {
             // docs/guides/sessions.md.
             if (definition().ack() != Ack.LEADER) history.addKey(name + ":k");
         };
-        creator.ask(name, CREATE_NANOS_MAX, then, "TABLE", "CREATE", name, "AS", "causal", "partition=one");
-    }
-
-    @Override
-    public long operationCount() {
-        return history.operationCount();
+        creator.ask(name, CREATE_NANOS_MAX, "TABLE CREATE " + name + " AS causal partition=one", then);
     }
 
     @Override

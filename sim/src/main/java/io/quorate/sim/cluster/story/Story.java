@@ -21,7 +21,6 @@ import io.quorate.core.route.RouteConfig;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.table.TableName;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.harness.SimNode;
@@ -29,6 +28,7 @@ import io.quorate.sim.cluster.node.Callers;
 import io.quorate.sim.cluster.node.NodeCall;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.node.Unfinished;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +46,6 @@ public final class Story {
 
     public final ClusterRun<NodeProcess> run;
     public final NodeCluster cluster;
-    private final ControlPlaneView<NodeProcess> view;
     private final Callers callers;
 
     public Story(Rules rules, Function<ClusterRun<NodeProcess>, Change.Formed> founding, NodeConfig config) {
@@ -76,7 +75,6 @@ public final class Story {
             return made.getFirst();
         });
         cluster = made.getFirst();
-        view = new ControlPlaneView<>(run.fleet());
         callers = new Callers(run);
         run.fleet().nodes().forEach(node -> node.machine().heal());
         run.fleet().nodes().forEach(equipment);
@@ -104,7 +102,7 @@ public final class Story {
 
     /// The newest metadata that any node has.
     public Metadata now() {
-        return view.newest();
+        return run.metadata();
     }
 
     public SimNode<NodeProcess> node(int number) {
@@ -117,8 +115,8 @@ public final class Story {
 
     /// The node that decides on failovers, once there is one.
     public SimNode<NodeProcess> controller() {
-        await(() -> view.controller().isPresent());
-        return view.controller().orElseThrow();
+        await(() -> NodeCluster.controller(run).isPresent());
+        return NodeCluster.controller(run).orElseThrow();
     }
 
     public boolean is(NodeId node, Member.State state) {
@@ -225,17 +223,17 @@ public final class Story {
     // ---- Time ----
 
     public void pass(long seconds) {
-        run.runUntil(run.nowNanos() + seconds * SECOND);
+        run.pass(seconds * SECOND);
     }
 
     /// Lets time pass, in which the simulator must find no violation.
     public void passNanos(long nanos) {
-        run.runUntil(run.nowNanos() + nanos);
+        run.pass(nanos);
         if (!run.isClean()) throw new AssertionError(run.violation().orElseThrow());
     }
 
     public void awaitServing() {
-        await(view::isServing);
+        await(() -> NodeCluster.isServing(run));
     }
 
     public void awaitRest() {
@@ -246,8 +244,8 @@ public final class Story {
 
     /// Waits until all replicas and leaders are in place.
     public void awaitFinished() {
-        run.await(() -> NodeCluster.unfinished(run.fleet()).any().isEmpty(), PATIENCE);
-        NodeCluster.unfinished(run.fleet()).any().ifPresent(what -> {
+        run.await(() -> new Unfinished(run).any().isEmpty(), PATIENCE);
+        new Unfinished(run).any().ifPresent(what -> {
             throw new AssertionError(what);
         });
     }

@@ -2,7 +2,7 @@
 ///
 /// Begin at [Story].
 ///
-/// May use `cluster.control`, `cluster.harness`, `cluster.node`, `core`, `run`.
+/// May use `cluster.harness`, `cluster.node`, `core`, `run`.
 @NullMarked
 package io.quorate.sim.cluster.story;
 

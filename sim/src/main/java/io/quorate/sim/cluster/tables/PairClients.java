@@ -55,23 +55,20 @@ final class PairClients {
     private void ask(NodeClient client, Pair pair) {
         String value = "p" + ++lastValue;
         switch (chance.below(4)) {
-            case 0 -> ask(client, pair, "SET", value);
-            case 1 -> ask(client, pair, "DEL");
-            default -> ask(client, pair, "GET");
+            case 0 -> ask(client, pair, "SET", " " + value);
+            case 1 -> ask(client, pair, "DEL", "");
+            default -> ask(client, pair, "GET", "");
         }
     }
 
-    private void ask(NodeClient client, Pair pair, String command, String... values) {
-        client.askTogether(
+    /// @param tail the words behind each key, each after a blank
+    private void ask(NodeClient client, Pair pair, String command, String tail) {
+        String both = command + " " + pair.one() + tail + "; " + command + " " + pair.other() + tail;
+        client.ask(
                 pair.one(),
                 TIMEOUT_NANOS,
-                reply -> reply.ifPresent(its -> answered(pair, command, its)),
-                words(command, pair.one(), values),
-                words(command, pair.other(), values));
-    }
-
-    private static String[] words(String command, String key, String... values) {
-        return Stream.concat(Stream.of(command, key), Stream.of(values)).toArray(String[]::new);
+                "MULTI; " + both + "; EXEC",
+                reply -> reply.ifPresent(its -> answered(pair, command, its)));
     }
 
     private void answered(Pair pair, String command, Reply reply) {

@@ -52,6 +52,7 @@ final class TableClients {
         for (int i = 0; i < clientCount; i++) keyClients.add(new NodeClient(run));
         for (int i = 0; i < 2; i++) tableClients.add(new NodeClient(run));
         pairClients = new PairClients(run);
+        run.countOperations(() -> operationCount);
     }
 
     void begin() {
@@ -60,10 +61,6 @@ final class TableClients {
         }
         for (NodeClient client : tableClients) run.after(chance.between(0, 3_000_000_000L), () -> define(client));
         pairClients.begin();
-    }
-
-    long operationCount() {
-        return operationCount;
     }
 
     boolean isAnyWaiting() {
@@ -110,23 +107,19 @@ final class TableClients {
     private void askOfKey(NodeClient client, int number, String key, int what) {
         String value = "v" + ++lastValue;
         switch (what) {
-            case 2 -> askOfKey(client, number, key, new Register.Write(value), "SET", key, value);
-            case 3, 4 -> askOfKey(client, number, key, new Register.Delete(), "DEL", key);
-            default -> askOfKey(client, number, key, new Register.Read(), "GET", key);
+            case 2 -> askOfKey(client, number, key, new Register.Write(value), "SET " + key + " " + value);
+            case 3, 4 -> askOfKey(client, number, key, new Register.Delete(), "DEL " + key);
+            default -> askOfKey(client, number, key, new Register.Read(), "GET " + key);
         }
     }
 
-    private void askOfKey(NodeClient client, int number, String key, Register.Operation operation, String... words) {
+    private void askOfKey(NodeClient client, int number, String key, Register.Operation operation, String line) {
         Invocation<Register.Operation> invocation = history.invoke(number, key, operation);
-        boolean isSent = client.ask(
-                key,
-                KEY_TIMEOUT_NANOS,
-                reply -> {
-                    if (reply.isEmpty() || isUncertain(reply.get())) history.unknown(invocation);
-                    else if (reply.get() instanceof Reply.Error(String text)) refused(invocation, text);
-                    else history.complete(invocation, result(operation, reply.get()));
-                },
-                words);
+        boolean isSent = client.ask(key, KEY_TIMEOUT_NANOS, line, reply -> {
+            if (reply.isEmpty() || Replies.isUncertain(reply.get())) history.unknown(invocation);
+            else if (reply.get() instanceof Reply.Error(String text)) refused(invocation, text);
+            else history.complete(invocation, result(operation, reply.get()));
+        });
         if (isSent) operationCount++;
         else history.fail(invocation);
     }
@@ -145,10 +138,6 @@ final class TableClients {
         };
     }
 
-    private static boolean isUncertain(Reply reply) {
-        return reply instanceof Reply.Error(String text) && text.startsWith("UNCERTAIN");
-    }
-
     /// Reads every key, when all is at rest.
     ///
     /// @param nanosMax longest time until a key is answered
@@ -165,22 +154,17 @@ final class TableClients {
         List<Boolean> answered = new ArrayList<>();
         while (run.isClean() && answered.isEmpty()) {
             Invocation<Register.Operation> invocation = history.invoke(0, key, new Register.Read());
-            boolean isSent = reader.ask(
-                    key,
-                    KEY_TIMEOUT_NANOS,
-                    reply -> {
-                        if (reply.isEmpty() || reply.get() instanceof Reply.Error) {
-                            history.fail(invocation);
-                        } else {
-                            history.complete(invocation, new Register.Found(Replies.value(reply.get())));
-                            answered.add(true);
-                        }
-                    },
-                    "GET",
-                    key);
+            boolean isSent = reader.ask(key, KEY_TIMEOUT_NANOS, "GET " + key, reply -> {
+                if (reply.isEmpty() || reply.get() instanceof Reply.Error) {
+                    history.fail(invocation);
+                } else {
+                    history.complete(invocation, new Register.Found(Replies.value(reply.get())));
+                    answered.add(true);
+                }
+            });
             if (!isSent) run.violate("a node is down in the calm");
             while (run.isClean() && reader.isWaiting()) run.time().step(deadline);
-            run.runUntil(run.nowNanos() + 10_000_000);
+            run.pass(10_000_000);
             if (run.nowNanos() > deadline) run.violate("no answer for " + key + " in the calm");
         }
     }
@@ -191,38 +175,23 @@ final class TableClients {
         if (!run.isOpen()) return;
         String table = chance.oneOf(TABLES);
         switch (chance.below(6)) {
-            case 0 ->
-                define(
-                        client,
-                        table,
-                        new Register.Read(),
-                        "TABLE",
-                        "CREATE",
-                        table,
-                        chance.oneOf(REPLICAS),
-                        chance.oneOf(ZONES),
-                        chance.oneOf(OPTIONS));
+            case 0 -> create(client, table, chance.oneOf(REPLICAS) + " " + chance.oneOf(ZONES));
             // Often with the usual replicas, so that both tables share the partition.
-            case 1 ->
-                define(
-                        client,
-                        table,
-                        new Register.Read(),
-                        "TABLE",
-                        "CREATE",
-                        table,
-                        chance.oneIn(4) ? chance.oneOf(REPLICAS) : "n=3",
-                        "partition=one",
-                        chance.oneOf(OPTIONS));
-            case 2 -> define(client, table, new Register.Read(), "TABLE", "DROP", table);
-            case 3, 4 -> define(client, table, new Register.Clear(), "TABLE", "DROP", table, "FORCE");
+            case 1 -> create(client, table, (chance.oneIn(4) ? chance.oneOf(REPLICAS) : "n=3") + " partition=one");
+            case 2 -> define(client, table, new Register.Read(), "TABLE DROP " + table);
+            case 3, 4 -> define(client, table, new Register.Clear(), "TABLE DROP " + table + " FORCE");
             default -> {
                 String option =
                         chance.oneOf(chance.oneOf(List.of(OPTIONS, OPTIONS, REPLICAS, REPLICAS, PARTITION, ZONES)));
-                define(client, "", new Register.Read(), "TABLE", "ALTER", table, option);
+                define(client, "", new Register.Read(), "TABLE ALTER " + table + " " + option);
             }
         }
         awaitDefined(client);
+    }
+
+    private void create(NodeClient client, String table, String placement) {
+        String options = placement + " " + chance.oneOf(OPTIONS);
+        define(client, table, new Register.Read(), "TABLE CREATE " + table + " " + options);
     }
 
     private void awaitDefined(NodeClient client) {
@@ -233,14 +202,17 @@ final class TableClients {
     }
 
     /// @param emptied the table whose keys are read or cleared if the answer is yes; empty for none
-    private void define(NodeClient client, String emptied, Register.Operation operation, String... words) {
+    private void define(NodeClient client, String emptied, Register.Operation operation, String line) {
         List<Invocation<Register.Operation>> invocations = new ArrayList<>();
         int number = keyClients.size() + tableClients.indexOf(client);
         for (int i = 0; i < KEYS_PER_TABLE && !emptied.isEmpty(); i++) {
             invocations.add(history.invoke(number, key(emptied, i), operation));
         }
         boolean isSent = client.ask(
-                "tables", TABLE_TIMEOUT_NANOS, reply -> defined(invocations, operation, words[1], reply), words);
+                "tables",
+                TABLE_TIMEOUT_NANOS,
+                line,
+                reply -> defined(invocations, operation, line.split(" ", -1)[1], reply));
         if (!isSent) invocations.forEach(history::fail);
     }
 
@@ -250,7 +222,7 @@ final class TableClients {
             String what,
             Optional<Reply> reply) {
         boolean isClearing = operation instanceof Register.Clear;
-        if (reply.isEmpty() || isUncertain(reply.get())) {
+        if (reply.isEmpty() || Replies.isUncertain(reply.get())) {
             run.count("a definition of unknown outcome");
             invocations.forEach(history::unknown);
         } else if (reply.get() instanceof Reply.Error(String text)) {
@@ -267,21 +239,16 @@ final class TableClients {
     ///
     /// @param nanosMax longest time that the answer may take
     /// @param answered runs with the answer
-    void defineAtRest(long nanosMax, Runnable answered, String... words) {
+    void defineAtRest(long nanosMax, Runnable answered, String line) {
         long deadline = run.nowNanos() + nanosMax;
         NodeClient client = tableClients.getFirst();
         List<Boolean> replies = new ArrayList<>();
         while (run.isClean() && replies.isEmpty()) {
-            boolean isSent = client.ask(
-                    "tables",
-                    TABLE_TIMEOUT_NANOS,
-                    reply -> {
-                        replies.add(true);
-                        if (reply.isEmpty() || reply.get() instanceof Reply.Error)
-                            run.violate(String.join(" ", words) + " in the calm: " + reply);
-                        answered.run();
-                    },
-                    words);
+            boolean isSent = client.ask("tables", TABLE_TIMEOUT_NANOS, line, reply -> {
+                replies.add(true);
+                if (reply.isEmpty() || reply.get() instanceof Reply.Error) run.violate(line + " in the calm: " + reply);
+                answered.run();
+            });
             if (!isSent) run.violate("a node is down in the calm");
             while (run.isClean() && client.isWaiting()) run.time().step(deadline);
         }

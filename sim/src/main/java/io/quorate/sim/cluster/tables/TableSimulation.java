@@ -6,7 +6,6 @@ import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.run.Plan;
-import io.quorate.sim.run.SeedResult;
 import java.util.List;
 
 /// Runs seeds of a cluster whose tables are created, altered and dropped while clients use their keys.
@@ -41,13 +40,12 @@ public final class TableSimulation {
             "the power of a node goes",
             "the power of all nodes goes");
 
-    public static final Plan PLAN = new Plan(List.of(Rule.TABLE_OPENS_AFTER_CLOSE), RARE_EVENTS, TableSimulation::run);
+    public static final Plan PLAN =
+            new Plan(List.of(Rule.TABLE_OPENS_AFTER_CLOSE), RARE_EVENTS, ClusterRun.runner(TableSimulation::cluster));
 
     private TableSimulation() {}
 
-    private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<NodeProcess>(
-                        seed, rules, (run, its) -> new NodeCluster(run, its).with(new TableWorkload(run)))
-                .run();
+    private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
+        return new NodeCluster(run, rules).with(new TableWorkload(run));
     }
 }

@@ -4,12 +4,10 @@ import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.control.metadata.Placements;
 import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.membership.Sight;
-import io.quorate.sim.cluster.control.ControlPlaneView;
-import io.quorate.sim.cluster.control.Unfinished;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
-import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
+import io.quorate.sim.cluster.node.Unfinished;
 import java.util.Optional;
 
 /// Tables that are created, altered and dropped while clients use their keys.
@@ -19,17 +17,13 @@ public final class TableWorkload implements ClusterWorkload {
     private static final long UPKEEP_NANOS_MAX = 240_000_000_000L;
 
     private final ClusterRun<NodeProcess> run;
-    private final ControlPlaneView<NodeProcess> view;
-    private final Unfinished<NodeProcess> unfinished;
     private final TableClients clients;
 
     public TableWorkload(ClusterRun<NodeProcess> run) {
         this.run = run;
 
-        view = new ControlPlaneView<>(run.fleet());
-        unfinished = NodeCluster.unfinished(run.fleet());
         run.onServing((_, _) -> {
-            boolean isUnderWay = view.newest().tables().byName().values().stream()
+            boolean isUnderWay = run.metadata().tables().byName().values().stream()
                     .anyMatch(entry -> entry.phase().isClosing());
             if (isUnderWay) run.count("a takeover while a table comes or goes");
         });
@@ -44,11 +38,6 @@ public final class TableWorkload implements ClusterWorkload {
     }
 
     @Override
-    public long operationCount() {
-        return clients.operationCount();
-    }
-
-    @Override
     public void rush() {
         clients.rush();
     }
@@ -59,20 +48,20 @@ public final class TableWorkload implements ClusterWorkload {
     public void check() {
         if (!run.await(this::isSettled, PATIENCE_NANOS)) {
             run.violate("changes of tables are not complete " + PATIENCE_NANOS / 1_000_000_000
-                    + " s after the last fault: " + view.newest().tables());
+                    + " s after the last fault: " + run.metadata().tables());
         }
-        countPlacements(view.newest().placements());
-        define("TABLE", "CREATE", "c");
-        define("TABLE", "ALTER", "c", "ack=all");
-        define("TABLE", "DROP", "c");
+        countPlacements(run.metadata().placements());
+        define("TABLE CREATE c");
+        define("TABLE ALTER c ack=all");
+        define("TABLE DROP c");
         clients.readAll(PATIENCE_NANOS);
-        unfinished.await(run, UPKEEP_NANOS_MAX);
+        new Unfinished(run).await(UPKEEP_NANOS_MAX);
         if (run.isClean()) clients.verdict().ifPresent(run::violate);
     }
 
     private boolean isSettled() {
         return !clients.isAnyWaiting()
-                && view.newest().tables().byName().values().stream()
+                && run.metadata().tables().byName().values().stream()
                         .allMatch(entry -> entry.phase() == TableEntry.Phase.OPEN)
                 && hasOnlyWhatIsNeeded()
                 && doAllHearEachOther();
@@ -90,7 +79,7 @@ public final class TableWorkload implements ClusterWorkload {
 
     /// True if partitions are gone that neither a table nor its feed needs, and nodes have dropped their replicas.
     private boolean hasOnlyWhatIsNeeded() {
-        Metadata newest = view.newest();
+        Metadata newest = run.metadata();
         return newest.placements().byId().values().stream()
                         .allMatch(placement -> newest.tables().use(placement.of())
                                 || newest.tables().feeds().keep(placement.id()))
@@ -105,16 +94,17 @@ public final class TableWorkload implements ClusterWorkload {
     }
 
     /// Changes a table when all is at rest. Since every node is heard, all must know the change when it is answered.
-    private void define(String... words) {
-        clients.defineAtRest(PATIENCE_NANOS, () -> checkKnown(words), words);
+    private void define(String line) {
+        clients.defineAtRest(PATIENCE_NANOS, () -> checkKnown(line), line);
     }
 
-    private void checkKnown(String... words) {
-        Optional<TableEntry> decided = view.newest().tables().find(words[2]);
+    private void checkKnown(String line) {
+        String table = line.split(" ", -1)[2];
+        Optional<TableEntry> decided = run.metadata().tables().find(table);
         boolean isKnown = run.fleet()
                 .processes()
                 .flatMap(process -> process.nodes().stream())
-                .allMatch(node -> node.metadata().tables().find(words[2]).equals(decided));
-        if (!isKnown) run.violate(String.join(" ", words) + " is answered before every shard knows it");
+                .allMatch(node -> node.metadata().tables().find(table).equals(decided));
+        if (!isKnown) run.violate(line + " is answered before every shard knows it");
     }
 }

@@ -2,8 +2,7 @@
 ///
 /// Begin at [TableSimulation].
 ///
-/// May use `cluster.control`, `cluster.harness`, `cluster.node`, `core`, `machine`, `run`, `verify`,
-/// `workload`.
+/// May use `cluster.harness`, `cluster.node`, `core`, `machine`, `run`, `verify`, `workload`.
 @NullMarked
 package io.quorate.sim.cluster.tables;
 

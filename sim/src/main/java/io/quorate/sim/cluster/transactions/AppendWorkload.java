@@ -50,6 +50,7 @@ public final class AppendWorkload implements ClusterWorkload {
         this.run = run;
         chance = run.chance().split();
         pipelines = new Pipelines(run);
+        run.countOperations(pipelines::count);
     }
 
     @Override
@@ -63,11 +64,6 @@ public final class AppendWorkload implements ClusterWorkload {
     @Override
     public void rush() {
         for (int i = 0; i < CLIENTS && hasBegun; i++) run.after(chance.between(0, 30_000_000), () -> act(() -> {}));
-    }
-
-    @Override
-    public long operationCount() {
-        return pipelines.count();
     }
 
     // ---- Keys and commands ----

@@ -1,32 +1,26 @@
 package io.quorate.sim.cluster.transactions;
 
-import io.quorate.core.backup.Gaps;
-import io.quorate.core.backup.RowSink;
 import io.quorate.core.command.Reply;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
-import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.TransactionRows;
-import io.quorate.core.store.WriteSet;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
+import io.quorate.sim.cluster.node.Backups;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.node.Pipelines;
-import io.quorate.sim.machine.SimStore;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.workload.Replies;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.NavigableMap;
+import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /// Transfers between accounts without hash tags. The balances start at 0, so their sum is 0 in every `MGET`, backup and
 /// snapshot. In the calm, transfers in opposite directions all succeed.
@@ -38,13 +32,13 @@ public final class BankWorkload implements ClusterWorkload {
     private static final int ACCOUNTS = 8;
     private static final int CLIENTS = 4;
     private static final long THINK_NANOS_MAX = 150_000_000;
+    private static final long WRITE_NANOS_MAX = 200_000_000;
 
     private final ClusterRun<NodeProcess> run;
     private final Chance chance;
+    private final Backups backups;
     private final Pipelines pipelines;
     private final boolean makesBackups;
-    /// The process that makes a backup; null if none does.
-    private @Nullable NodeProcess backingUp;
 
     /// @param makesBackups false if another workload does: a node makes one at a time
     public BankWorkload(ClusterRun<NodeProcess> run, boolean makesBackups) {
@@ -52,9 +46,8 @@ public final class BankWorkload implements ClusterWorkload {
         this.makesBackups = makesBackups;
         chance = run.chance().split();
         pipelines = new Pipelines(run);
-        run.onEnd(process -> {
-            if (process.equals(backingUp)) backingUp = null;
-        });
+        backups = new Backups(run, chance, WRITE_NANOS_MAX);
+        run.countOperations(pipelines::count);
     }
 
     @Override
@@ -68,11 +61,6 @@ public final class BankWorkload implements ClusterWorkload {
     @Override
     public void rush() {
         for (int i = 0; i < CLIENTS; i++) run.after(chance.between(0, 30_000_000), () -> transfer(_ -> {}));
-    }
-
-    @Override
-    public long operationCount() {
-        return pipelines.count();
     }
 
     private void transfer(Consumer<Reply> then) {
@@ -164,36 +152,20 @@ public final class BankWorkload implements ClusterWorkload {
     }
 
     private void backUp(Runnable done) {
-        NodeProcess process = run.fleet().anyProcess(chance).orElse(null);
         done.run();
-        if (backingUp != null || process == null) return;
-        backingUp = process;
-        NavigableMap<RowKey, byte[]> rows = new TreeMap<>();
-        RowSink sink = (batch, then) -> {
-            for (WriteSet writes : batch.writeSets().toList())
-                writes.changes().forEach(change -> SimStore.change(rows, change));
-            process.life().after(chance.between(0, 200_000_000), () -> then.accept(new OrderedStore.Outcome.Done()));
-        };
-        process.life()
-                .after(
-                        0,
-                        () -> process.runtime().backup().make(sink, new Gaps(false), outcome -> {
-                            backingUp = null;
-                            if (!(outcome instanceof OrderedStore.Outcome.Done)) return;
-                            run.count(BACKED_UP);
-                            if (rows.keySet().stream().anyMatch(TransactionRows::isOne))
-                                run.violate("a backup has a row of a transaction");
-                            requireZero(
-                                    IntStream.range(0, ACCOUNTS)
-                                            .mapToObj(
-                                                    i -> rows.get(Key.of((PREFIX + i).getBytes(StandardCharsets.UTF_8))
-                                                            .head()))
-                                            .filter(Objects::nonNull)
-                                            .mapToLong(row -> Long.parseLong(
-                                                    new String(Head.decode(row).value(), StandardCharsets.UTF_8)))
-                                            .sum(),
-                                    "a backup");
-                        }));
+        backups.make(backup -> checkBackup(backup.rows), _ -> {});
+    }
+
+    private void checkBackup(Map<RowKey, byte[]> rows) {
+        run.count(BACKED_UP);
+        if (rows.keySet().stream().anyMatch(TransactionRows::isOne)) run.violate("a backup has a row of a transaction");
+        long sum = IntStream.range(0, ACCOUNTS)
+                .mapToObj(i -> rows.get(
+                        Key.of((PREFIX + i).getBytes(StandardCharsets.UTF_8)).head()))
+                .filter(Objects::nonNull)
+                .mapToLong(row -> Long.parseLong(new String(Head.decode(row).value(), StandardCharsets.UTF_8)))
+                .sum();
+        requireZero(sum, "a backup");
     }
 
     // ---- The calm ----
@@ -201,11 +173,11 @@ public final class BankWorkload implements ClusterWorkload {
     @Override
     public void check() {
         pipelines.awaitIdle();
-        if (!run.await(() -> backingUp == null, PATIENCE_NANOS)) run.violate("a backup does not end");
+        backups.awaitIdle();
         Reply all = pipelines.insist(getAll());
         if (!run.isClean()) return;
         requireZero(Replies.elements(all).stream().mapToLong(Replies::number).sum(), "the last MGET");
-        run.runUntil(run.nowNanos() + 3_000_000_000L);
+        run.pass(3_000_000_000L);
         Reply waiting = pipelines.insist("TRANSACTIONS");
         if (run.isClean() && !waiting.equals(Reply.EMPTY_ARRAY))
             run.violate("transactions wait in the calm: " + Replies.toString(waiting));

@@ -2,7 +2,6 @@ package io.quorate.sim.cluster.transactions;
 
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Reply;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.NodeProcess;
@@ -55,6 +54,7 @@ public final class MoveWorkload implements ClusterWorkload {
         this.run = run;
         chance = run.chance().split();
         pipelines = new Pipelines(run);
+        run.countOperations(pipelines::count);
     }
 
     @Override
@@ -64,11 +64,6 @@ public final class MoveWorkload implements ClusterWorkload {
             pipelines.repeat(THINK_NANOS_MAX, done -> pop("0.5", _ -> done.run()));
         }
         pipelines.repeat(THINK_NANOS_MAX, this::push);
-    }
-
-    @Override
-    public long operationCount() {
-        return pipelines.count();
     }
 
     /// Sends a request in the database. A request behind a refused `SELECT` would go to another one.
@@ -137,9 +132,7 @@ public final class MoveWorkload implements ClusterWorkload {
         String sets = IntStream.range(0, SETS).mapToObj(i -> " set-" + i).collect(Collectors.joining());
         pipelines.sendIn(DATABASE, List.of("SUNIONSTORE union" + sets, "SMEMBERS union"), replies -> {
             if (replies.getFirst() instanceof Reply.Int(long count) && !(replies.getLast() instanceof Reply.Error)) {
-                List<String> found = Replies.elements(replies.getLast()).stream()
-                        .map(Replies::toString)
-                        .toList();
+                List<String> found = Replies.texts(replies.getLast());
                 if (count < before.size() || found.size() < count || !found.containsAll(before))
                     run.violate("the union of all sets lacks a member");
             }
@@ -202,16 +195,15 @@ public final class MoveWorkload implements ClusterWorkload {
         pushed.removeAll(popped);
         if (pushed.size() > uncertainPopCount) run.violate("the jobs " + pushed + " are lost");
         replies.clear();
-        var view = new ControlPlaneView<>(run.fleet());
-        long index = view.newest().index();
+        long index = run.metadata().index();
         pop("0", replies::add);
-        run.runUntil(run.nowNanos() + chance.between(100_000_000, 2_000_000_000));
+        run.pass(chance.between(100_000_000, 2_000_000_000));
         push(() -> {});
         long patience =
                 WAKE_NANOS_MAX + WAKE_ROUND_TRIPS * run.fleet().network().regionRoundTripNanos();
         if (run.await(() -> !replies.isEmpty(), patience)) return;
         // The news is lost with a leader, and then only the next poll finds the job.
-        if (view.newest().index() == index || !run.await(() -> !replies.isEmpty(), POLL_NANOS_MAX))
+        if (run.metadata().index() == index || !run.await(() -> !replies.isEmpty(), POLL_NANOS_MAX))
             run.violate("a waiting client is not woken");
     }
 }

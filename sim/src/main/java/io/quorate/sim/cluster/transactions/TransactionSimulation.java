@@ -10,11 +10,12 @@ import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
 import io.quorate.sim.cluster.node.Waiters;
 import io.quorate.sim.run.Plan;
-import io.quorate.sim.run.SeedResult;
 import java.util.List;
 
 /// Runs seeds of a cluster whose clients use keys of several partitions at once, with faults at each step of a commit.
 public final class TransactionSimulation {
+    private static final long STORM_NANOS_MIN = 30_000_000_000L;
+
     private static final List<String> RARE_EVENTS = List.of(
             AppendWorkload.WATCHED,
             BankWorkload.BACKED_UP,
@@ -25,7 +26,10 @@ public final class TransactionSimulation {
             "a snapshot is switched in",
             "the power of all nodes goes");
 
-    public static final Plan PLAN = new Plan(Rule.of(Rule.Part.TRANSACTION), RARE_EVENTS, TransactionSimulation::run)
+    public static final Plan PLAN = new Plan(
+                    Rule.of(Rule.Part.TRANSACTION),
+                    RARE_EVENTS,
+                    ClusterRun.runner(TransactionSimulation::cluster, STORM_NANOS_MIN))
             .tested(Rule.ABORT_IS_CONFIRMED, "TransactionStoryTest.aDeposedHomeAbortsNothing")
             .tested(Rule.INTENT_HOLDS_PIECES, "SpanningBuildStoryTest.theSweepSparesThePiecesOfAnIntent")
             .tested(Rule.PREBUILT_FROM_SAME_INPUTS, "SpanningBuildStoryTest.aRunWithOtherInputsBuildsItsOwnValue")
@@ -40,20 +44,12 @@ public final class TransactionSimulation {
                     Rule.CONTRADICTED_BOUND_REFUSES,
                     "CommitWaitStoryTest.writesAreRefusedWhileMeasurementsContradictTheBound");
 
-    private static final long STORM_NANOS_MIN = 30_000_000_000L;
-    /// Time in which a cluster forms, and creates a table.
-    private static final long HEAD_START_NANOS = 4_000_000_000L;
-
     private TransactionSimulation() {}
-
-    private static SeedResult run(long seed, Rules rules) {
-        return new ClusterRun<NodeProcess>(seed, rules, TransactionSimulation::cluster).run(STORM_NANOS_MIN, 0);
-    }
 
     private static NodeCluster cluster(ClusterRun<NodeProcess> run, Rules rules) {
         return new NodeCluster(run, rules)
                 .with(new AppendWorkload(run))
-                .with(() -> run.runUntil(HEAD_START_NANOS))
+                .withHeadStart()
                 .with(() -> {
                     if (Math.floorMod(run.seed(), 5) == 4) orderByKey(run);
                 })

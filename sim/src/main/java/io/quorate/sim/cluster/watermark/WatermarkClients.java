@@ -2,13 +2,11 @@ package io.quorate.sim.cluster.watermark;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.metadata.PartitionId;
-import io.quorate.core.log.Entry;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.WriteSet;
 import io.quorate.core.time.HybridTime;
-import io.quorate.core.wire.ByteSource;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.cluster.node.NodeClient;
@@ -72,7 +70,8 @@ public final class WatermarkClients implements ClusterWorkload {
         this.run = run;
         own = new OwnRecords(run);
         chance = run.chance().split();
-        run.onCommit(this::committed);
+        run.onWrites((partition, _, writes) -> committed(partition, writes));
+        run.countOperations(() -> operationCount);
     }
 
     /// A cluster with only these clients.
@@ -88,11 +87,6 @@ public final class WatermarkClients implements ClusterWorkload {
         repeat(ALTER_NANOS_MAX, this::define);
     }
 
-    @Override
-    public long operationCount() {
-        return operationCount;
-    }
-
     private void repeat(long thinkNanosMax, Consumer<NodeClient> act) {
         var client = new NodeClient(run);
         clients.add(client);
@@ -102,16 +96,16 @@ public final class WatermarkClients implements ClusterWorkload {
     }
 
     /// @param about the key by which the client chooses the node
-    private void ask(NodeClient client, String about, Consumer<Reply> then, String... words) {
-        if (client.ask(about, TIMEOUT_NANOS, reply -> reply.ifPresent(then), words)) operationCount++;
+    private void ask(NodeClient client, String about, String line, Consumer<Reply> then) {
+        if (client.ask(about, TIMEOUT_NANOS, line, reply -> reply.ifPresent(then))) operationCount++;
     }
 
     /// Most writes delete, so that the table is empty often enough to move.
     private void write(NodeClient client) {
         String key = chance.oneOf(KEYS);
         if (!isCreated) return;
-        if (chance.oneIn(2)) ask(client, key, _ -> ask(client, key, _ -> {}, "DEL", key), "SET", key, "v");
-        else ask(client, key, _ -> {}, "DEL", key);
+        if (chance.oneIn(2)) ask(client, key, "SET " + key + " v", _ -> ask(client, key, "DEL " + key, _ -> {}));
+        else ask(client, key, "DEL " + key, _ -> {});
     }
 
     private void define(NodeClient client) {
@@ -120,19 +114,12 @@ public final class WatermarkClients implements ClusterWorkload {
             ask(
                     client,
                     TABLE,
+                    "TABLE CREATE " + TABLE,
                     reply -> isCreated =
-                            reply.equals(Reply.OK) || says(reply, "already") && NodeCluster.isOpen(run.fleet(), TABLE),
-                    "TABLE",
-                    "CREATE",
-                    TABLE);
+                            reply.equals(Reply.OK) || says(reply, "already") && NodeCluster.isOpen(run, TABLE));
             return;
         }
-        Stream<String> options = Stream.of(chance.oneOf(OPTIONS).split(" ", -1));
-        ask(
-                client,
-                TABLE,
-                _ -> {},
-                Stream.concat(Stream.of("TABLE", "ALTER", TABLE), options).toArray(String[]::new));
+        ask(client, TABLE, "TABLE ALTER " + TABLE + " " + chance.oneOf(OPTIONS), _ -> {});
     }
 
     private static boolean says(Reply reply, String words) {
@@ -140,7 +127,7 @@ public final class WatermarkClients implements ClusterWorkload {
     }
 
     private void askWatermark(NodeClient client) {
-        ask(client, "node " + chance.below(8), this::take, "WATERMARK", TABLE);
+        ask(client, "node " + chance.below(8), "WATERMARK " + TABLE, this::take);
     }
 
     private void take(Reply reply) {
@@ -153,9 +140,7 @@ public final class WatermarkClients implements ClusterWorkload {
         else run.count("a watermark stands still");
     }
 
-    private void committed(PartitionId partition, Entry entry) {
-        if (partition.equals(PartitionId.SYSTEM) || entry.kind() != Entry.Kind.EFFECTS) return;
-        WriteSet writes = WriteSet.decode(new ByteSource(entry.payload()));
+    private void committed(PartitionId partition, WriteSet writes) {
         Optional<RowKey> written = writes.changes().stream()
                 .flatMap(change -> change instanceof WriteSet.Change.OfRow row ? Stream.of(row.key()) : Stream.empty())
                 .filter(rows::contains)
@@ -180,7 +165,7 @@ public final class WatermarkClients implements ClusterWorkload {
         while (run.isClean() && movedCount == before) {
             if (!client.isWaiting() && isCreated) askWatermark(client);
             else if (!client.isWaiting()) define(client);
-            run.runUntil(run.nowNanos() + THINK_NANOS_MAX);
+            run.pass(THINK_NANOS_MAX);
             if (run.nowNanos() > deadline)
                 run.violate("the watermark stands still in the calm: " + Replies.toString(last));
         }

@@ -177,7 +177,7 @@ class CatchUpStoryTest {
         busy.write(40 * MILLI, i -> write.replace("#", Integer.toString(i)) + VALUE);
         busy.story.pass(1);
         busy.story.tryAt(busy.leader(), "TABLE ALTER t partition=range");
-        busy.await(() -> busy.id().isRanged() && NodeCluster.isOpen(busy.story.run.fleet(), "t"));
+        busy.await(() -> busy.id().isRanged() && NodeCluster.isOpen(busy.story.run, "t"));
         busy.rest();
     }
 

@@ -11,7 +11,6 @@ import io.quorate.core.partition.HashSlot;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.node.NodeCluster;
@@ -43,7 +42,6 @@ class LibraryTransactionStoryTest {
 
     private static final class Cluster {
         final ClusterRun<NodeProcess> run;
-        final ControlPlaneView<NodeProcess> view;
         /// The partition of the key `k`.
         final PartitionId partition;
 
@@ -52,17 +50,16 @@ class LibraryTransactionStoryTest {
                 its.useShards(1, 1);
                 return new NodeCluster(its, Rules.ALL, Draws.founding(its.chance(), 3, 2), NodeCluster.Clocks.WRONG);
             });
-            view = new ControlPlaneView<>(run.fleet());
             run.fleet().nodes().forEach(node -> node.machine().heal());
             run.fleet().nodes().forEach(run::start);
-            await(view::isServing);
+            await(() -> NodeCluster.isServing(run));
             settle();
-            partition = new PartitionId(1, view.newest().partitioning().partitionOf(HashSlot.of(new byte[] {'k'})));
+            partition = new PartitionId(1, run.metadata().partitioning().partitionOf(HashSlot.of(new byte[] {'k'})));
             assertThat(new Session(leader()).ask(load(1))).containsExactly("f");
         }
 
         NodeId leader() {
-            return view.newest()
+            return run.metadata()
                     .placements()
                     .find(partition)
                     .orElseThrow()

@@ -344,7 +344,7 @@ class RegionStoryTest {
                 new Story(rules, run -> RegionWorkload.founding(run, nodeCount, 8, roundTripNanos, List.of()), config);
         for (String table : tables) {
             story.tryAt(story.node(1), "TABLE CREATE " + table);
-            story.await(() -> NodeCluster.isOpen(story.run.fleet(), table.substring(0, table.indexOf(' '))));
+            story.await(() -> NodeCluster.isOpen(story.run, table.substring(0, table.indexOf(' '))));
         }
         story.awaitRest();
         return story;

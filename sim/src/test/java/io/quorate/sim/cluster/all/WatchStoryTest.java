@@ -48,7 +48,7 @@ class WatchStoryTest {
                 }
                 case ALTER -> {
                     order(story, "TABLE ALTER default n=2");
-                    await(story, () -> NodeCluster.isOpen(story.run.fleet(), "default"));
+                    await(story, () -> NodeCluster.isOpen(story.run, "default"));
                 }
             }
         }

@@ -7,7 +7,6 @@ import io.quorate.core.control.metadata.Change;
 import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.rule.Rules;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.node.Callers;
 import io.quorate.sim.cluster.node.NodeClient;
@@ -36,7 +35,6 @@ class MoveStoryTest {
         made.add(new NodeCluster(its, Rules.ALL));
         return made.getFirst();
     });
-    private final ControlPlaneView<NodeProcess> view = new ControlPlaneView<>(run.fleet());
     private final Callers callers = new Callers(run);
     private long bytesASecond;
     private long freeBytes = Long.MAX_VALUE;
@@ -46,7 +44,7 @@ class MoveStoryTest {
         run.onStart(process -> process.runtime().loads().follow(() -> bytesASecond, () -> freeBytes));
         run.fleet().nodes().forEach(node -> node.machine().heal());
         run.fleet().nodes().forEach(run::start);
-        await(view::isServing);
+        await(() -> NodeCluster.isServing(run));
         callers.insist("TABLE", "CREATE", "t", "partition=range");
         for (int i = 0; i < KEYS; i++) callers.insist("SET", "t:" + i, VALUE);
     }
@@ -82,7 +80,7 @@ class MoveStoryTest {
         bytesASecond = 2_000;
         for (int i = 0; i < 10; i++) callers.insist("HSET", "t:z" + i, "first", VALUE);
         NodeClient operator = callers.newClient();
-        callers.ask(operator, _ -> {}, "TABLE", "SPLIT", "t", "t:z");
+        callers.ask(operator, "TABLE SPLIT t t:z", _ -> {});
         await(() -> move("bytes-sent").filter(bytes -> !bytes.equals("0")).isPresent());
         for (int i = 0; i < 20; i++) callers.insist("HSET", "t:z" + i, "second", "v");
         callers.insist("DEL", "t:z0", "t:z9");
@@ -115,7 +113,7 @@ class MoveStoryTest {
         for (int i = 0; i < 20_000 && rangeCount() == 1; i++) {
             for (int j = 0; j < 2; j++) {
                 NodeClient client = clients.get((2 * i + j) % clients.size());
-                if (!client.isWaiting()) callers.ask(client, _ -> {}, "EXISTS", "t:" + (2 * i + j) % KEYS);
+                if (!client.isWaiting()) callers.ask(client, "EXISTS t:" + (2 * i + j) % KEYS, _ -> {});
             }
             run.runUntil(run.nowNanos() + SECOND / 1_000);
         }
@@ -159,7 +157,7 @@ class MoveStoryTest {
         NodeId node = made.getFirst().join();
         await(() -> {
             run.fleet().processes().forEach(process -> process.propose(new Change.Admitted(node)));
-            return view.newest().members().takesPart(node);
+            return run.metadata().members().takesPart(node);
         });
     }
 
@@ -185,7 +183,7 @@ class MoveStoryTest {
     }
 
     private int rangeCount() {
-        Metadata now = view.newest();
+        Metadata now = run.metadata();
         return now.placements()
                 .of(now.tables().find("t").orElseThrow().table().placement())
                 .orElseThrow()

@@ -23,7 +23,6 @@ import io.quorate.core.table.TableCatalog;
 import io.quorate.core.table.TableOptions;
 import io.quorate.core.table.Zones;
 import io.quorate.core.wire.ByteSink;
-import io.quorate.sim.cluster.control.ControlPlaneView;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.node.NodeCluster;
 import io.quorate.sim.cluster.node.NodeProcess;
@@ -44,15 +43,14 @@ class TablePartitionsStoryTest {
         its.useShards(1, 1);
         return new NodeCluster(its, Rules.ALL);
     });
-    private final ControlPlaneView<NodeProcess> view = new ControlPlaneView<>(run.fleet());
 
     @Test
     void whatALeaderSentBeforeItHeardOfTheEndOfItsPartitionIsDroppedWhereItArrivesLate() {
         run.fleet().nodes().forEach(run::start);
-        await(view::isServing);
+        await(() -> NodeCluster.isServing(run));
         int added = placements().lastId() + 1;
         List<ReplicaSet> replicas =
-                Collections.nCopies(view.newest().partitioning().count(), ReplicaSet.of(List.of(LEADER)));
+                Collections.nCopies(run.metadata().partitioning().count(), ReplicaSet.of(List.of(LEADER)));
         change(
                 new Change.PlacementAdded(new PlacementClass(1, Zones.ANY), replicas),
                 () -> placements().lastId() == added);
@@ -73,7 +71,7 @@ class TablePartitionsStoryTest {
     @Test
     void whoDropsATableThatIsNotOpenYetIsToldThatThereWasNothingInIt() {
         run.fleet().nodes().forEach(run::start);
-        await(view::isServing);
+        await(() -> NodeCluster.isServing(run));
         Node node = run.fleet().process(OTHER).orElseThrow().node();
         List<TableCatalog.Outcome> outcomes = new ArrayList<>();
         node.tables().define(new Definition.Created(Preset.STRONG.table("early")), outcomes::add);
@@ -92,7 +90,7 @@ class TablePartitionsStoryTest {
     void aBackupDoesNotWaitForPartitionsThatAreDroppedMeanwhile() {
         run.fleet().nodes().forEach(node -> node.machine().heal());
         run.fleet().nodes().forEach(run::start);
-        await(view::isServing);
+        await(() -> NodeCluster.isServing(run));
         NodeProcess maker = run.fleet().process(OTHER).orElseThrow();
         var table = TableOptions.created("brief", List.of("n=1", "partition=one"));
         List<TableCatalog.Outcome> created = new ArrayList<>();
@@ -132,7 +130,7 @@ class TablePartitionsStoryTest {
     }
 
     private Placements placements() {
-        return view.newest().placements();
+        return run.metadata().placements();
     }
 
     private void change(Change change, BooleanSupplier isMade) {

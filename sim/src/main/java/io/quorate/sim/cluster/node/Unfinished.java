@@ -1,4 +1,4 @@
-package io.quorate.sim.cluster.control;
+package io.quorate.sim.cluster.node;
 
 import io.quorate.core.control.metadata.Member;
 import io.quorate.core.control.metadata.Metadata;
@@ -14,18 +14,18 @@ import io.quorate.core.log.Replica;
 import io.quorate.core.log.ReplicaLog;
 import io.quorate.core.node.host.Hosted;
 import io.quorate.core.node.host.HostedReplica;
+import io.quorate.core.quorum.CellRow;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.Fleet;
 import io.quorate.sim.cluster.harness.SimNode;
+import io.quorate.sim.machine.SimStore;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,23 +34,23 @@ import java.util.stream.Stream;
 /// Without faults, every change of a replica set ends, every partition gets its wanted number of replicas, each as
 /// long as its leader's log, and no node keeps rows or entries of a partition that the metadata do not place
 /// there.
-public final class Unfinished<P extends GovernedProcess> {
+public final class Unfinished {
     private static final int VOTERS_MAX = 5;
     private static final long LOOK_NANOS = 500_000_000;
 
-    private final Fleet<P> fleet;
-    private final ControlPlaneView<P> view;
-    /// The partitions that a node's disks hold anything of, by their codes in the commit log.
-    private final Function<SimNode<P>, SortedSet<Integer>> kept;
+    /// The store's entry for the unneeded part of the commit log, which is no partition.
+    private static final int RECYCLING = -1;
 
-    public Unfinished(Fleet<P> fleet, ControlPlaneView<P> view, Function<SimNode<P>, SortedSet<Integer>> kept) {
-        this.fleet = fleet;
-        this.view = view;
-        this.kept = kept;
+    private final ClusterRun<NodeProcess> run;
+    private final Fleet<NodeProcess> fleet;
+
+    public Unfinished(ClusterRun<NodeProcess> run) {
+        this.run = run;
+        fleet = run.fleet();
     }
 
     /// Lets time pass until no work is left; a violation if that takes longer than `nanosMax`.
-    public void await(ClusterRun<P> run, long nanosMax) {
+    public void await(long nanosMax) {
         if (!run.await(() -> any().isEmpty(), nanosMax, LOOK_NANOS)) {
             any().ifPresent(left -> run.violate(left + ", " + nanosMax / 1_000_000_000 + " s after the last fault"));
         }
@@ -58,7 +58,7 @@ public final class Unfinished<P extends GovernedProcess> {
 
     /// The first piece of unfinished work; empty if there is none.
     public Optional<String> any() {
-        Metadata newest = view.newest();
+        Metadata newest = run.metadata();
         Stream<Optional<String>> ofPartitions =
                 newest.placements().byId().values().stream().flatMap(placement -> ofPlacement(newest, placement));
         return Stream.concat(ofPartitions, Stream.of(ofMembers(newest), ofVoters(newest)))
@@ -96,7 +96,7 @@ public final class Unfinished<P extends GovernedProcess> {
                 ? memberCount
                 : sizes.stream().mapToLong(size -> Math.min(2, size)).sum();
         int wanted = room >= VOTERS_MAX ? VOTERS_MAX : Math.min(memberCount, 3);
-        return view.controller()
+        return NodeCluster.controller(run)
                 .flatMap(SimNode::process)
                 .map(process -> process.node().voters())
                 .filter(voters -> voters.size() != wanted)
@@ -161,9 +161,11 @@ public final class Unfinished<P extends GovernedProcess> {
     }
 
     /// Partitions of which a member keeps something although the metadata do not place them there.
-    private Optional<String> leftover(Metadata newest, SimNode<P> node) {
+    private Optional<String> leftover(Metadata newest, SimNode<NodeProcess> node) {
         if (!newest.members().isPresent(node.id())) return Optional.empty();
-        NavigableSet<Integer> left = new TreeSet<>(kept.apply(node));
+        NavigableSet<Integer> left = node.machine().stores().stream()
+                .flatMap(Unfinished::partitionsIn)
+                .collect(Collectors.toCollection(TreeSet::new));
         node.process()
                 .ifPresent(process -> process.nodes().stream()
                         .flatMap(each -> each.replicas().partitions().entrySet().stream())
@@ -186,5 +188,14 @@ public final class Unfinished<P extends GovernedProcess> {
     private static boolean holdsAnything(Hosted hosted) {
         return hosted instanceof HostedReplica copy
                 && (!copy.replica().log().end().equals(Position.START) || copy.storedOffset() > 0);
+    }
+
+    /// A dismissed leaderless copy drops its cells, and keeps its mark.
+    private static Stream<Integer> partitionsIn(SimStore store) {
+        return store.partitions().stream()
+                .filter(code -> code != RECYCLING)
+                .filter(code -> code <= 0
+                        || !PartitionId.of(code).isLeaderless()
+                        || store.rows(code).keySet().stream().anyMatch(row -> row.kind() == CellRow.SPACE));
     }
 }
