@@ -1,5 +1,7 @@
 package io.quorate.cli;
 
+import io.quorate.cli.status.ClientPort;
+import io.quorate.cli.status.Connection;
 import io.quorate.cli.terminal.BaseCommand;
 import io.quorate.cli.terminal.StandardOutput;
 import io.quorate.server.authority.WholeFile;
@@ -61,20 +63,18 @@ final class ChangesCommand extends BaseCommand {
     @Option(names = "--no-wait", description = "Ends behind the changes that are made by now.")
     private boolean ends;
 
-    private @Nullable RespClient client;
+    private final Connection connection = new Connection(this::connect);
 
     /// When the feed last answered, or the node first refused it for the time being; empty before that.
     private OptionalLong answeredNanos = OptionalLong.empty();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        try {
+        try (connection) {
             follow(start(), out());
             return 0;
         } catch (ConnectException nobody) {
             throw AskedNode.unreachable(node.port().toString(), nobody);
-        } finally {
-            disconnect();
         }
     }
 
@@ -123,16 +123,16 @@ final class ChangesCommand extends BaseCommand {
     /// Repeats the request while a node restarts, or a partition has no leader.
     private List<?> changes(String cursor, String... more) throws IOException, InterruptedException {
         String[] request = Stream.concat(Stream.of("CHANGES", table, cursor, "MATCH", pattern), Stream.of(more))
-                .map(word -> new String(word.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1))
+                .map(ClientPort::bytes)
                 .toArray(String[]::new);
         while (true) {
             try {
-                if (client == null) client = node.port().connect(ANSWER_MILLIS);
-                List<?> page = (List<?>) Objects.requireNonNull(client.call(request));
+                List<?> page =
+                        (List<?>) Objects.requireNonNull(connection.client().call(request));
                 answeredNanos = OptionalLong.of(System.nanoTime());
                 return page;
             } catch (IOException failure) {
-                disconnect();
+                connection.close();
                 String why = String.valueOf(failure.getMessage());
                 boolean isRefused = failure instanceof RespClient.RefusedException;
                 boolean mayPass = !isRefused || why.matches("(TRYAGAIN|CLUSTERDOWN|OVERLOADED|LOADING|BUSY) .*");
@@ -145,8 +145,7 @@ final class ChangesCommand extends BaseCommand {
         }
     }
 
-    private void disconnect() throws IOException {
-        if (client != null) client.close();
-        client = null;
+    private RespClient connect() throws IOException {
+        return node.port().connect(ANSWER_MILLIS);
     }
 }

@@ -24,10 +24,9 @@ final class ExportCommand extends BaseCommand {
     @Option(
             names = "--from",
             paramLabel = "URL",
-            converter = ImportCommand.ServerConverter.class,
             description =
                     "Any node, at its port for clients (default: redis://127.0.0.1:6379). A database named here is the only one that is written.")
-    private Server from = Server.of("redis://127.0.0.1:6379");
+    private String address = "redis://127.0.0.1:6379";
 
     @Option(
             names = "--to",
@@ -53,6 +52,7 @@ final class ExportCommand extends BaseCommand {
 
     @Override
     public Integer call() throws IOException {
+        Server from = parsed("Invalid value for option '--from': ", () -> Server.of(address));
         Path folder = to.toAbsolutePath().getParent();
         if (folder == null || !Files.isDirectory(folder) || Files.exists(to) && !Files.isRegularFile(to)) {
             throw wrong("--to: " + to + " (must be a file in a folder that exists)");

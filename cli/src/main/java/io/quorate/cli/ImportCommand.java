@@ -75,17 +75,15 @@ final class ImportCommand extends BaseCommand {
     @Option(
             names = "--db",
             paramLabel = "N|all",
-            converter = ChoiceConverter.class,
             description = "The database to copy (default: all), each to the database of the same number.")
-    private Databases.@Nullable Choice database;
+    private @Nullable String database;
 
     @Option(
             names = "--to",
             paramLabel = "URL",
-            converter = ServerConverter.class,
             description = "Any node, at its port for clients (default: redis://127.0.0.1:6379). A database named here"
                     + " takes the keys of the one that is copied.")
-    private Server to = Server.of("redis://127.0.0.1:6379");
+    private String to = "redis://127.0.0.1:6379";
 
     @Option(
             names = "--state",
@@ -121,28 +119,6 @@ final class ImportCommand extends BaseCommand {
     @Option(names = "--from-key", paramLabel = "FILE", description = "As --key, for --from.")
     private @Nullable Path fromKey;
 
-    static final class ServerConverter implements CommandLine.ITypeConverter<Server> {
-        @Override
-        public Server convert(String address) {
-            try {
-                return Server.of(address);
-            } catch (IllegalArgumentException wrong) {
-                throw new CommandLine.TypeConversionException(wrong.getMessage());
-            }
-        }
-    }
-
-    private static final class ChoiceConverter implements CommandLine.ITypeConverter<Databases.Choice> {
-        @Override
-        public Databases.Choice convert(String choice) {
-            try {
-                return Databases.Choice.of(choice);
-            } catch (IllegalArgumentException wrong) {
-                throw new CommandLine.TypeConversionException(wrong.getMessage());
-            }
-        }
-    }
-
     @Override
     public Integer call() throws IOException {
         if (isFile()) return importFile();
@@ -152,13 +128,20 @@ final class ImportCommand extends BaseCommand {
         if (tls.hasFiles() && !areFilesUsed) {
             throw wrong("--cacert, --cert and --key need --tls, or an address with rediss://");
         }
-        Databases.Choice choice = database == null ? new Databases.Choice(source.database()) : database;
+        Databases.Choice choice = choice(source.database());
         if (source.database().isPresent() && !choice.number().equals(source.database())) {
             throw wrong("--from names database " + source.database().getAsInt() + ", but --db names another");
         }
         Job job = job(target, choice, source.toString());
         refuseIf(isFollowing && isPruning, "--prune is not for --follow, which deletes what the source deletes");
         return isFollowing ? follow(new Following(source, job)) : statusOf(new Migration(source, job, isPruning).run());
+    }
+
+    /// @param usual the database without `--db`
+    private Databases.Choice choice(OptionalInt usual) {
+        String given = database;
+        if (given == null) return new Databases.Choice(usual);
+        return parsed("Invalid value for option '--db': ", () -> Databases.Choice.of(given));
     }
 
     private Job job(Server target, Databases.Choice choice, String source) {
@@ -201,8 +184,7 @@ final class ImportCommand extends BaseCommand {
         Path scratch = state == null
                 ? Path.of(System.getProperty("java.io.tmpdir"))
                 : Files.createDirectories(state.toAbsolutePath().resolveSibling(""));
-        var choice = Objects.requireNonNullElse(database, new Databases.Choice(OptionalInt.empty()));
-        return statusOf(new FileImport(job(target, choice, "file"), scratch).run(Path.of(from)));
+        return statusOf(new FileImport(job(target, choice(OptionalInt.empty()), "file"), scratch).run(Path.of(from)));
     }
 
     /// A signal begins the switch, and the process then ends with its outcome.
@@ -231,12 +213,8 @@ final class ImportCommand extends BaseCommand {
 
     private Server source() {
         String password = fromPasswordFile == null ? "" : SecretFiles.read("--from-password-file", fromPasswordFile);
-        Server source;
-        try {
-            source = Server.of(from).withLogin(fromUser, password);
-        } catch (IllegalArgumentException invalid) {
-            throw wrong("Invalid value for option '--from': " + invalid.getMessage());
-        }
+        Server source = parsed("Invalid value for option '--from': ", () -> Server.of(from))
+                .withLogin(fromUser, password);
         if (hasFilesOfSource()) return source.with(ClientTls.context(fromAuthorities, fromCertificate, fromKey, ""));
         return source.tls().isPresent() ? source.with(tls.read()) : source;
     }
@@ -246,10 +224,11 @@ final class ImportCommand extends BaseCommand {
     }
 
     private Server target() {
+        Server given = parsed("Invalid value for option '--to': ", () -> Server.of(to));
         // REDISCLI_AUTH alone may be meant for the source, and a node without a password would refuse it.
-        boolean isNamed = !to.user().isEmpty() && to.password().isEmpty();
-        Server target = login.isGiven() || isNamed ? to.withLogin(login.user(), login.password()) : to;
-        return tls.isOn() || to.tls().isPresent() ? target.with(tls.read()) : target;
+        boolean isNamed = !given.user().isEmpty() && given.password().isEmpty();
+        Server target = login.isGiven() || isNamed ? given.withLogin(login.user(), login.password()) : given;
+        return tls.isOn() || given.tls().isPresent() ? target.with(tls.read()) : target;
     }
 
     /// A file for each source and target, so that several imports may run at a time.

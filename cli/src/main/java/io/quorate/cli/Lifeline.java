@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 
 /// Ends this process when its standard input ends, which means that its parent has ended, even by `kill -9`.
@@ -16,7 +17,11 @@ final class Lifeline {
     }
 
     private static void watch() {
-        awaitEndOfInput();
+        try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException broken) {
+            // Also the end of the input.
+        }
         Thread exit = Thread.ofPlatform().daemon().name("exit").start(() -> System.exit(0));
         try {
             exit.join(STOP_WITHIN);
@@ -24,15 +29,5 @@ final class Lifeline {
             Thread.currentThread().interrupt();
         }
         Runtime.getRuntime().halt(1);
-    }
-
-    private static void awaitEndOfInput() {
-        try {
-            while (System.in.read() >= 0) {
-                // The input itself does not matter.
-            }
-        } catch (IOException broken) {
-            // Also the end of the input.
-        }
     }
 }

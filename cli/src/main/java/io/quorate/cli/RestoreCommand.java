@@ -37,7 +37,8 @@ final class RestoreCommand extends BaseCommand {
     @Override
     public Integer call() throws UnusableStoreException {
         if (S3Address.isMeant(backup)) {
-            S3Restore.Restored restored = S3Restore.toSingleNode(address(), data);
+            S3Address address = parsed(backup + " ", () -> S3Address.parse(backup));
+            S3Restore.Restored restored = S3Restore.toSingleNode(address, data);
             Inventory inventory = restored.inventory();
             boolean hasUncounted = inventory.copies().stream()
                     .anyMatch(copy -> PartitionId.of(copy.partition()).isLeaderless() && copy.bytes() > 0);
@@ -51,14 +52,6 @@ final class RestoreCommand extends BaseCommand {
             report(keyCount(manifest), manifest.bytes(), manifest.made(), manifest.leftOut());
         }
         return 0;
-    }
-
-    private S3Address address() {
-        try {
-            return S3Address.parse(backup);
-        } catch (IllegalArgumentException invalid) {
-            throw wrong(backup + " " + invalid.getMessage(), invalid);
-        }
     }
 
     private void report(String keyCount, long bytes, Instant made, List<String> leftOut) {

@@ -54,8 +54,6 @@ public final class CertsCommand extends BaseCommand {
     @Option(names = "--days", paramLabel = "N", description = "Life of the certificates, 1 to 3650 (default: 825).")
     private @Nullable Integer days;
 
-    public CertsCommand() {}
-
     @Override
     public Integer call() throws IOException {
         Duration life = life();
@@ -132,11 +130,7 @@ public final class CertsCommand extends BaseCommand {
         List<String> hosts = new ArrayList<>();
         if (parts.length == 2) hosts.addAll(List.of(parts[1].split(",", -1)));
         if (Subject.isHost(name)) hosts.add(name);
-        try {
-            return CertsFolder.node(name, hosts);
-        } catch (IllegalArgumentException invalid) {
-            throw wrong(name + ": " + invalid.getMessage());
-        }
+        return parsed(name + ": ", () -> CertsFolder.node(name, hosts));
     }
 
     private String name(String name) {

@@ -87,18 +87,11 @@ public final class ClusterProcesses implements AutoCloseable {
     /// Starts a short-lived cluster on loopback, and waits until it serves.
     ///
     /// @param folder for the nodes' data and output
-    static ClusterProcesses start(int count, Path folder) throws IOException {
-        return start(count, folder, BRIEF);
+    public static ClusterProcesses start(int count, Path folder) throws IOException {
+        return start(local(count, folder), folder, BRIEF);
     }
 
-    /// Like [#start(int, Path)], with JVM flags.
-    ///
-    /// @param flags JVM flags for each node
-    public static ClusterProcesses start(int count, Path folder, List<String> flags) throws IOException {
-        return start(local(count, folder), folder, flags);
-    }
-
-    /// Like [#start(int, Path, List)], with four shards in each node.
+    /// Like [#start(int, Path)], with four shards in each node, and with other JVM flags.
     public static ClusterProcesses startWithShards(int count, Path folder, List<String> flags) throws IOException {
         return start(local(count, folder), folder, flags, List.of("--set=shards=4"), ownClassPath());
     }

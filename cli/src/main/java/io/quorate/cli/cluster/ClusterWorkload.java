@@ -1,5 +1,6 @@
 package io.quorate.cli.cluster;
 
+import io.quorate.cli.status.Connection;
 import io.quorate.cli.workload.Endpoints;
 import io.quorate.cli.workload.Session;
 import io.quorate.cli.workload.UnexplainedException;
@@ -15,7 +16,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /// Clients that run the workloads of one [Episode] after another, as fast as any node answers. No request is
@@ -29,11 +33,11 @@ public final class ClusterWorkload implements AutoCloseable {
     /// A cluster with a live majority that answers no client for this long hangs.
     private static final long SILENCE_SECONDS_MAX = 60;
     /// Pause before the next node is tried, if none listens at this one.
-    private static final long AGAIN_MILLIS = 5;
+    private static final long AGAIN_NANOS = 5_000_000;
     /// Time for which sparing clients keep their full speed after a wait for answers, which a fault usually follows.
     private static final long BUSY_NANOS = 300_000_000;
 
-    private static final long SPARING_MILLIS = 50;
+    private static final long SPARING_NANOS = 50_000_000;
 
     /// Number of requests by outcome.
     ///
@@ -51,7 +55,7 @@ public final class ClusterWorkload implements AutoCloseable {
     /// The codes of all refusals.
     private final Set<String> errors = new TreeSet<>();
 
-    private final List<Thread> threads = new ArrayList<>();
+    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread::new);
     /// Finished episodes that are not checked yet.
     private final Deque<Episode> over = new ArrayDeque<>();
 
@@ -104,7 +108,7 @@ public final class ClusterWorkload implements AutoCloseable {
         for (int client = 0; client < CLIENTS; client++) {
             int number = client;
             SplittableRandom own = random.split();
-            workload.threads.add(Thread.ofPlatform().start(() -> workload.run(number, own)));
+            workload.threads.execute(() -> workload.run(number, own));
         }
         return workload;
     }
@@ -158,11 +162,7 @@ public final class ClusterWorkload implements AutoCloseable {
     @Override
     public void close() {
         isStopping = true;
-        try {
-            for (Thread thread : threads) thread.join();
-        } catch (InterruptedException interrupt) {
-            Thread.currentThread().interrupt();
-        }
+        threads.close();
     }
 
     // ---- What came of it ----
@@ -207,15 +207,9 @@ public final class ClusterWorkload implements AutoCloseable {
     private record ReadBack(ClusterProcesses cluster, Consumer<String> slow) implements Endpoints {
         @Override
         public RespClient connect(int turn) throws IOException {
-            RespClient client = new AnyNode(cluster, READ_BACK_MILLIS).connect(turn);
-            try {
-                // In the order of a connection, deletions may run one at a time: slower than clients write new keys.
-                var _ = client.ask("CLIENT", "CAPA", "key-order");
-                return client;
-            } catch (IOException silent) {
-                client.close();
-                throw silent;
-            }
+            // In the order of a connection, deletions may run one at a time: slower than clients write new keys.
+            return Connection.greeted(
+                    new AnyNode(cluster, READ_BACK_MILLIS).connect(turn), "CLIENT", "CAPA", "key-order");
         }
 
         @Override
@@ -235,7 +229,7 @@ public final class ClusterWorkload implements AutoCloseable {
                     episode.drawn(random).step(session);
                     countAnswer();
                 } catch (IOException failure) {
-                    if (!countFailure(failure)) pause(AGAIN_MILLIS);
+                    if (!countFailure(failure)) LockSupport.parkNanos(AGAIN_NANOS);
                 } finally {
                     endStep(episode);
                 }
@@ -249,15 +243,7 @@ public final class ClusterWorkload implements AutoCloseable {
     }
 
     private void spare() {
-        if (isSparing && System.nanoTime() - busyUntilNanos > 0) pause(SPARING_MILLIS);
-    }
-
-    private static void pause(long millis) {
-        try {
-            TimeUnit.MILLISECONDS.sleep(millis);
-        } catch (InterruptedException nobodyInterrupts) {
-            Thread.currentThread().interrupt();
-        }
+        if (isSparing && System.nanoTime() - busyUntilNanos > 0) LockSupport.parkNanos(SPARING_NANOS);
     }
 
     private synchronized Episode beginStep() {

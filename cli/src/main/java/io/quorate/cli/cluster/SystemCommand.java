@@ -47,15 +47,12 @@ public final class SystemCommand {
     ///
     /// @throws NotPrivilegedException if that is not allowed here
     static void runPrivileged(List<String> command) throws IOException {
-        if (!isRoot()) throw new NotPrivilegedException(String.join(" ", command) + ": needs root");
+        if (!"root".equals(System.getProperty("user.name")))
+            throw new NotPrivilegedException(String.join(" ", command) + ": needs root");
         try {
             run(command);
         } catch (IOException refused) {
             throw new NotPrivilegedException("root is not allowed to do this here: " + refused.getMessage());
         }
-    }
-
-    private static boolean isRoot() {
-        return "root".equals(System.getProperty("user.name"));
     }
 }

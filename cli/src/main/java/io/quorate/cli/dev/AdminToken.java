@@ -10,20 +10,13 @@ import java.util.Optional;
 import java.util.UUID;
 
 /// The password by which `dev` watches its nodes, whatever users they get later.
-final class AdminToken {
-    private final Path file;
-    private final Access access;
-
-    private AdminToken(Path file) throws IOException {
-        this.file = file;
-        access = new Access("", Files.readString(file).strip(), Optional.empty());
-    }
+record AdminToken(Path file, Access access) {
 
     /// The token of a folder, which is drawn at the first call.
     static AdminToken in(Path folder) throws IOException {
         Path file = folder.resolve("token").toAbsolutePath();
         if (!Files.exists(file)) WholeFile.writeSecret(file, UUID.randomUUID() + "\n");
-        return new AdminToken(file);
+        return new AdminToken(file, new Access("", Files.readString(file).strip(), Optional.empty()));
     }
 
     /// The option of `quorate start` with which a node accepts the token.

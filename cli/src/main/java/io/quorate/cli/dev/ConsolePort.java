@@ -13,14 +13,7 @@ import java.util.function.Supplier;
 /// An address of the console that outlives any node: passes each connection to the admin port of a node that runs.
 ///
 /// The admin port takes one request for each connection, and checks it as if it had come directly.
-final class ConsolePort {
-    private final ServerSocket server;
-    private final Supplier<List<Integer>> adminPorts;
-
-    private ConsolePort(ServerSocket server, Supplier<List<Integer>> adminPorts) {
-        this.server = server;
-        this.adminPorts = adminPorts;
-    }
+record ConsolePort(ServerSocket server, Supplier<List<Integer>> adminPorts) {
 
     /// @param wanted a port on loopback; any free one is taken if this one is in use
     /// @param adminPorts gives those of the running nodes, the best first

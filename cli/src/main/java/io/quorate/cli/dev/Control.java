@@ -1,6 +1,5 @@
 package io.quorate.cli.dev;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.StandardProtocolFamily;
@@ -22,7 +21,7 @@ import java.util.List;
 /// request:  word 0 word 0 ... word, until the end of the input
 /// answer:   '+' or '-', then the result or the reason of the refusal, until the end of the input
 /// ```
-final class Control implements AutoCloseable {
+record Control(ServerSocketChannel server, Requests requests) implements AutoCloseable {
     private static final int REQUEST_BYTES_MAX = 64 << 10;
     private static final int ANSWER_BYTES_MAX = 16 << 20;
     private static final String SEPARATOR = "\0";
@@ -34,14 +33,6 @@ final class Control implements AutoCloseable {
         /// @return the text to print
         /// @throws IOException with the reason in one line, if the command is refused
         String answer(List<String> words) throws IOException, InterruptedException;
-    }
-
-    private final ServerSocketChannel server;
-    private final Requests requests;
-
-    private Control(ServerSocketChannel server, Requests requests) {
-        this.server = server;
-        this.requests = requests;
     }
 
     static Control open(Path socket, Requests requests) throws IOException {
@@ -101,10 +92,9 @@ final class Control implements AutoCloseable {
     }
 
     private static String text(InputStream from, int bytesMax) throws IOException {
-        var bytes = new ByteArrayOutputStream();
-        bytes.writeBytes(from.readNBytes(bytesMax + 1));
-        if (bytes.size() > bytesMax) throw new IOException("received more than " + bytesMax + " bytes");
-        return bytes.toString(StandardCharsets.UTF_8);
+        byte[] bytes = from.readNBytes(bytesMax + 1);
+        if (bytes.length > bytesMax) throw new IOException("received more than " + bytesMax + " bytes");
+        return new String(bytes, StandardCharsets.UTF_8);
     }
 
     @Override

@@ -25,8 +25,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /// The nodes of a cluster, as child processes of this one.
@@ -54,8 +54,10 @@ final class DevCluster implements Control.Requests, AutoCloseable {
 
     private final AdminToken token;
     private final Optional<DevTls> tls;
+    private final Access access;
     private final PrintWriter out;
     private final Map<String, Place> places = new LinkedHashMap<>();
+    /// The latest process of each node.
     private final Map<String, ChildProcess> processes = new LinkedHashMap<>();
     /// Null without `--chaos`.
     private final @Nullable LinkFaults faults;
@@ -81,6 +83,8 @@ final class DevCluster implements Control.Requests, AutoCloseable {
         this.options = options;
         this.plan = plan;
         this.tls = tls;
+        access = new Access(
+                "", "", tls.flatMap(its -> DevTls.context(its.folder().path().toString())));
         this.out = out;
         for (Place place : plan.places()) places.put(place.name(), place);
         faults = mayHaveFaults
@@ -99,7 +103,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
             return waiting.isEmpty() ? whyNotLed() : waiting;
         });
         moveApart();
-        if (faults != null) lab = new Lab(this, faults, plan.places(), clientTls());
+        if (faults != null) lab = new Lab(this, faults, plan.places());
         synchronized (this) {
             isReady = true;
         }
@@ -135,9 +139,15 @@ final class DevCluster implements Control.Requests, AutoCloseable {
 
     private synchronized void tellOfEnd(Place place, ChildProcess ended) {
         if (isClosed || !isReady) return; // the method that waits for the node reports its end
-        out.println(place.name() + " has ended by itself, with status " + ended.exitStatus() + "; the end of its log:");
-        out.println("  " + String.join("\n  ", ended.lastLines()));
+        say(place.name() + " has ended by itself, with status " + ended.exitStatus() + "; the end of its log:\n  "
+                + String.join("\n  ", ended.lastLines()));
+    }
+
+    /// Prints a text in the terminal of `dev`, and returns it.
+    private synchronized String say(String text) {
+        out.println(text);
         out.flush();
+        return text;
     }
 
     // ---- Waiting ----
@@ -159,8 +169,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
                         + " (the nodes go on; their logs are in " + plan.folder() + ")");
             }
             if (passed > nextTellNanos) {
-                out.println("waiting for " + String.join("; ", waiting));
-                out.flush();
+                say("waiting for " + String.join("; ", waiting));
                 nextTellNanos += TELL_AFTER.toNanos();
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
@@ -188,8 +197,7 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     private List<String> whyNotReady(Collection<Place> wanted) throws IOException {
         List<String> waiting = new ArrayList<>();
         for (Place place : wanted) {
-            ChildProcess process = process(place.name());
-            if (process == null || !process.isAlive()) throw notStarted(place, process);
+            if (condition(place) == Condition.KILLED) throw notStarted(place);
             try {
                 admin(place).whyNotServing().ifPresent(why -> waiting.add(place.name() + " (" + why + ")"));
             } catch (IOException silent) {
@@ -199,9 +207,8 @@ final class DevCluster implements Control.Requests, AutoCloseable {
         return waiting;
     }
 
-    private DevException notStarted(Place place, @Nullable ChildProcess process) {
-        if (process == null) return new DevException(place.name() + " was not started");
-        List<String> lines = process.lastLines();
+    private DevException notStarted(Place place) {
+        List<String> lines = process(place).lastLines();
         return new DevException(
                 place.name() + " did not start: " + (lines.isEmpty() ? "its log is empty" : lines.getLast()));
     }
@@ -210,8 +217,12 @@ final class DevCluster implements Control.Requests, AutoCloseable {
         return token.at(place.admin());
     }
 
-    private synchronized @Nullable ChildProcess process(String name) {
-        return processes.get(name);
+    ClientPort clients(Place place) {
+        return new ClientPort("127.0.0.1", place.port(), access);
+    }
+
+    private synchronized ChildProcess process(Place place) {
+        return Objects.requireNonNull(processes.get(place.name()));
     }
 
     // ---- What is asked in other terminals ----
@@ -260,32 +271,22 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     }
 
     private String each(List<String> words, Action action) throws IOException {
-        List<String> names = withNodes(words);
-        for (String name : names) {
-            if (!places.containsKey(name)) {
+        List<Place> named = new ArrayList<>();
+        for (String name : withNodes(words)) {
+            Place place = places.get(name);
+            if (place == null)
                 throw new DevException("no node " + name + " (there are " + String.join(", ", places.keySet()) + ")");
-            }
+            named.add(place);
         }
         List<String> said = new ArrayList<>();
-        for (String name : names) {
-            Place place = places.get(name);
-            if (place != null) said.add(action.on(place));
-        }
-        String all = String.join("\n", said);
-        synchronized (this) {
-            out.println(all);
-            out.flush();
-        }
-        return all;
+        for (Place place : named) said.add(action.on(place));
+        return say(String.join("\n", said));
     }
 
     private ChildProcess alive(Place place) throws DevException {
-        ChildProcess process = process(place.name());
-        if (process == null || !process.isAlive()) {
-            throw new DevException(place.name() + " is not running: " + CommandName.typed() + " dev restart "
-                    + place.name() + " starts it");
-        }
-        return process;
+        if (condition(place) != Condition.KILLED) return process(place);
+        throw new DevException(place.name() + " is not running: " + CommandName.typed() + " dev restart " + place.name()
+                + " starts it");
     }
 
     private String kill(Place place) throws IOException {
@@ -305,17 +306,14 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     }
 
     private String restart(Place place) throws IOException {
-        ChildProcess process = process(place.name());
-        boolean wasAlive = process != null && process.isAlive();
-        if (process != null && wasAlive) {
+        ChildProcess process = process(place);
+        boolean wasAlive = process.isAlive();
+        if (wasAlive) {
             process.terminate();
             process.awaitEnd(STOP_WITHIN);
         }
         start(place);
-        if (faults != null && !faults.isHealed()) {
-            // Meanwhile the other nodes keep the links cut.
-            Thread.ofVirtual().name("faults").start(() -> tellFaultsOnceItServes(place));
-        }
+        if (faults != null && !faults.isHealed()) tellFaultsOnceItServes(place);
         return place.name() + (wasAlive ? " restarted" : " started");
     }
 
@@ -335,21 +333,15 @@ final class DevCluster implements Control.Requests, AutoCloseable {
     /// Sends the changed faults to the nodes.
     String change(String said) throws IOException {
         for (Place place : places.values()) {
-            ChildProcess process = process(place.name());
             // A paused node is told when it resumes, and a stopped one when it runs again.
-            if (process == null || !process.isAlive() || process.isPaused()) continue;
+            if (condition(place) != Condition.RUNNING) continue;
             try {
                 tellFaults(place);
             } catch (ConnectException starting) {
-                // Meanwhile the other nodes keep the links cut.
-                Thread.ofVirtual().name("faults").start(() -> tellFaultsOnceItServes(place));
+                tellFaultsOnceItServes(place);
             }
         }
-        synchronized (this) {
-            out.println(said);
-            out.flush();
-        }
-        return said;
+        return say(said);
     }
 
     private void tellFaults(Place place) throws IOException {
@@ -358,32 +350,32 @@ final class DevCluster implements Control.Requests, AutoCloseable {
             throw new DevException(place.name() + ": " + answer.body().strip());
     }
 
+    /// Returns at once. Meanwhile the other nodes keep the links cut.
     private void tellFaultsOnceItServes(Place place) {
-        try {
-            await(RESTART_WITHIN, () -> whyNotReady(List.of(place)));
-            tellFaults(place);
-        } catch (IOException failure) {
-            System.err.println("quorate dev: " + place.name() + " has no faults: " + failure.getMessage());
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Thread.ofVirtual().name("faults").start(() -> {
+            try {
+                await(RESTART_WITHIN, () -> whyNotReady(List.of(place)));
+                tellFaults(place);
+            } catch (IOException failure) {
+                System.err.println("quorate dev: " + place.name() + " has no faults: " + failure.getMessage());
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        });
     }
 
     private String ports() {
-        return String.join(
-                "\n",
-                places.values().stream()
-                        .map(place -> place.name() + " " + place.port() + " " + place.admin())
-                        .toList());
+        return places.values().stream()
+                .map(place -> place.name() + " " + place.port() + " " + place.admin())
+                .collect(Collectors.joining("\n"));
     }
 
     // ---- What there is to see ----
 
     Condition condition(Place place) {
-        ChildProcess process = process(place.name());
-        return process == null || !process.isAlive()
-                ? Condition.KILLED
-                : process.isPaused() ? Condition.PAUSED : Condition.RUNNING;
+        ChildProcess process = process(place);
+        if (!process.isAlive()) return Condition.KILLED;
+        return process.isPaused() ? Condition.PAUSED : Condition.RUNNING;
     }
 
     /// The running nodes, best first for a view of the whole: those that reach most others, and have run longest.
@@ -421,15 +413,11 @@ final class DevCluster implements Control.Requests, AutoCloseable {
 
     /// The nodes with replicas of a key, from the newest metadata that any node has.
     private String where(String key) throws DevException {
-        var access = new Access("", "", clientTls());
         Metadata newest = null;
         for (Place place : places.values()) {
-            ChildProcess process = process(place.name());
-            if (process == null || !process.isAlive() || process.isPaused()) continue;
+            if (condition(place) != Condition.RUNNING) continue;
             try {
-                Metadata said = new ClientPort("127.0.0.1", place.port(), access)
-                        .layout()
-                        .metadata();
+                Metadata said = clients(place).layout().metadata();
                 if (newest == null || said.index() > newest.index()) newest = said;
             } catch (IOException silent) {
                 // Another node can answer.
@@ -439,19 +427,14 @@ final class DevCluster implements Control.Requests, AutoCloseable {
         return KeyHome.describe(newest, key);
     }
 
-    private Optional<SSLContext> clientTls() {
-        return tls.flatMap(its -> DevTls.context(its.folder().path().toString()));
-    }
-
     private String state(Place place) {
-        ChildProcess process = process(place.name());
-        if (process == null || !process.isAlive()) return "none";
+        ChildProcess process = process(place);
+        if (!process.isAlive()) return "none";
         return (process.isPaused() ? "paused " : "") + process.pid();
     }
 
     private String leads(Place place) {
-        ChildProcess process = process(place.name());
-        if (process == null || !process.isAlive() || process.isPaused()) return "?";
+        if (condition(place) != Condition.RUNNING) return "?";
         try {
             return Long.toString(ClusterReport.ask(admin(place)).ledHere());
         } catch (IOException silent) {

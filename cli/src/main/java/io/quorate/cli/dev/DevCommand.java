@@ -95,19 +95,22 @@ public final class DevCommand extends BaseCommand {
                             + " are deleted at the end. In a second terminal: selects a cluster, if several run.")
     private @Nullable Path data;
 
-    public DevCommand() {}
-
     @Override
     public Integer call() throws IOException, InterruptedException {
         refuseWrongNumbers();
-        Spacing spacing = spacing();
+        refuseIf(
+                nodes != null && nodes < regions.size(),
+                "--nodes: " + nodes + " (must be at least one for each region)");
+        Spacing spacing = parsed("", () -> new Spacing(regions, Spacing.millisOf(distance)));
+        Optional<Division> division =
+                parsed("--", () -> Optional.ofNullable(partition).map(TableOptions::division));
         var out = out();
         RunFolder run = RunFolder.create();
         var ending = new Ending(run);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> ending.byHook(out, err()), "stop"));
         try {
             refuseRunning(run);
-            Plan plan = Plan.of(folder(run), optional(nodes), optional(base), division(), spacing);
+            Plan plan = Plan.of(folder(run), optional(nodes), optional(base), division, spacing);
             Optional<DevTls> tls = isTls ? Optional.of(DevTls.prepare(plan)) : Optional.empty();
             mayHaveFaults |= !plan.spacing().regions().isEmpty();
             List<String> options = new ArrayList<>();
@@ -143,24 +146,6 @@ public final class DevCommand extends BaseCommand {
     private void refuseBeyond(String option, @Nullable Integer given, int max) {
         if (given == null || given >= 1 && given <= max) return;
         throw wrong(option + ": " + given + " (must be 1 to " + max + ")");
-    }
-
-    private Spacing spacing() {
-        try {
-            if (nodes != null && nodes < regions.size())
-                throw new IllegalArgumentException("--nodes: " + nodes + " (must be at least one for each region)");
-            return new Spacing(regions, Spacing.millisOf(distance));
-        } catch (IllegalArgumentException invalid) {
-            throw wrong(String.valueOf(invalid.getMessage()), invalid);
-        }
-    }
-
-    private Optional<Division> division() {
-        try {
-            return Optional.ofNullable(partition).map(TableOptions::division);
-        } catch (IllegalArgumentException invalid) {
-            throw wrong("--" + invalid.getMessage(), invalid);
-        }
     }
 
     private static OptionalInt optional(@Nullable Integer given) {

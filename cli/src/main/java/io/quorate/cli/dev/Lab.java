@@ -3,21 +3,17 @@ package io.quorate.cli.dev;
 import io.quorate.server.client.RespClient;
 import io.quorate.server.console.Json;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 
 /// The lab of the console: faults at a click, while a [Probe] at each node writes to a strong and an available table.
 /// The probes run only while somebody looks. Any thread may call.
@@ -39,7 +35,6 @@ final class Lab {
     private final DevCluster cluster;
     private final LinkFaults faults;
     private final List<Place> places;
-    private final Optional<SSLContext> tls;
     private final Map<String, List<Probe>> probes = new LinkedHashMap<>();
 
     /// Actions run after their request is answered, since it may come through the node that they kill.
@@ -51,16 +46,15 @@ final class Lab {
     private volatile String trouble = "";
     private final AtomicBoolean isCreating = new AtomicBoolean();
 
-    Lab(DevCluster cluster, LinkFaults faults, List<Place> places, Optional<SSLContext> tls) {
+    Lab(DevCluster cluster, LinkFaults faults, List<Place> places) {
         this.cluster = cluster;
         this.faults = faults;
         this.places = places;
-        this.tls = tls;
         for (String table : TABLES.keySet())
             probes.put(
                     table,
                     places.stream()
-                            .map(place -> new Probe(place, table + ":count", tls))
+                            .map(place -> new Probe(place.name(), cluster.clients(place), table + ":count"))
                             .toList());
     }
 
@@ -169,10 +163,7 @@ final class Lab {
     private void createTables() {
         try {
             Place place = cluster.best().stream().findFirst().orElseThrow(() -> new DevException("no node runs"));
-            try (var client = new RespClient(
-                    new InetSocketAddress(InetAddress.getLoopbackAddress(), place.port()),
-                    ANSWER_MILLIS,
-                    tls.orElse(null))) {
+            try (RespClient client = cluster.clients(place).connect(ANSWER_MILLIS)) {
                 for (Map.Entry<String, List<String>> table : TABLES.entrySet()) {
                     if (client.ask("TABLE", "DESCRIBE", table.getKey()) instanceof RespClient.Refused)
                         client.call(

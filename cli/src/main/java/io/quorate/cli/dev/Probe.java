@@ -1,10 +1,10 @@
 package io.quorate.cli.dev;
 
+import io.quorate.cli.status.ClientPort;
+import io.quorate.cli.status.Connection;
 import io.quorate.server.client.RespClient;
 import io.quorate.server.console.Json;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +13,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import javax.net.ssl.SSLContext;
-import org.jspecify.annotations.Nullable;
 
 /// A client of the lab that stays with one node: in each round it adds one to a table's counter, and then reads it.
 final class Probe {
@@ -33,9 +31,8 @@ final class Probe {
     private static final char UNREACHABLE = 'x';
     private static final char NONE = '-';
 
-    private final Place place;
+    private final String node;
     private final String key;
-    private final Optional<SSLContext> tls;
 
     /// The outcome of the write in each round, and the value that was read, by the numbers of the rounds.
     private final NavigableMap<Long, Character> outcomes = new TreeMap<>();
@@ -48,12 +45,12 @@ final class Probe {
     private boolean isRunning;
 
     /// Belongs to the probe's thread.
-    private @Nullable RespClient client;
+    private final Connection connection;
 
-    Probe(Place place, String key, Optional<SSLContext> tls) {
-        this.place = place;
+    Probe(String node, ClientPort port, String key) {
+        this.node = node;
         this.key = key;
-        this.tls = tls;
+        connection = new Connection(() -> port.connect(ANSWER_MILLIS));
     }
 
     /// The number of the present round.
@@ -71,7 +68,7 @@ final class Probe {
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             } finally {
-                disconnect();
+                connection.close();
                 synchronized (this) {
                     isRunning = false;
                     outcomes.put(round() + 1, NONE);
@@ -88,10 +85,10 @@ final class Probe {
         long answered = round();
         sleepUntil(answered * ROUND_MILLIS + ROUND_MILLIS * 7 / 10);
         try {
-            if (connection().ask("GET", key) instanceof String value && value.matches("-?\\d{1,18}"))
+            if (connection.client().ask("GET", key) instanceof String value && value.matches("-?\\d{1,18}"))
                 read(answered, Long.parseLong(value));
         } catch (IOException _) {
-            disconnect();
+            connection.close();
         }
     }
 
@@ -101,7 +98,7 @@ final class Probe {
         long began = System.nanoTime();
         boolean isSent = false;
         try {
-            RespClient its = connection();
+            RespClient its = connection.client();
             isSent = true;
             if (its.ask("INCR", key) instanceof RespClient.Refused(String message)) {
                 note(message.startsWith("UNCERTAIN") ? UNCERTAIN : REFUSED, message);
@@ -110,7 +107,7 @@ final class Probe {
             acknowledged(System.nanoTime() - began);
             return true;
         } catch (IOException _) {
-            disconnect();
+            connection.close();
             note(isSent ? UNCERTAIN : UNREACHABLE, isSent ? "no reply" : "no connection");
             return false;
         }
@@ -151,31 +148,13 @@ final class Probe {
             read.add(Optional.ofNullable(values.get(round)));
         }
         return new Json()
-                .put("node", place.name())
+                .put("node", node)
                 .put("outcomes", marks.toString())
                 .put("values", read)
                 .put("acknowledged", acknowledgedCount)
                 .put("uncertain", uncertainCount)
                 .put("latency-ms", latencyMillis)
                 .put("error", error);
-    }
-
-    private RespClient connection() throws IOException {
-        if (client == null)
-            client = new RespClient(
-                    new InetSocketAddress(InetAddress.getLoopbackAddress(), place.port()),
-                    ANSWER_MILLIS,
-                    tls.orElse(null));
-        return client;
-    }
-
-    private void disconnect() {
-        try {
-            if (client != null) client.close();
-        } catch (IOException _) {
-            // The connection is closed anyway.
-        }
-        client = null;
     }
 
     private static void sleepUntil(long millis) throws InterruptedException {

@@ -1,6 +1,8 @@
 package io.quorate.cli.dev;
 
+import io.quorate.cli.status.Access;
 import io.quorate.cli.status.AdminPort;
+import io.quorate.cli.status.ClientPort;
 import io.quorate.cli.status.ClusterReport;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -13,7 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// Restarts the nodes of the running `dev`, one after the other, under load.
-final class RollingRestart {
+///
+/// @param control the socket of the running `dev`
+record RollingRestart(Path control, PrintWriter out) {
     private static final int CLIENTS = 8;
     /// Duration of the load before the first restart and after the last one.
     private static final Duration STEADY = Duration.ofSeconds(2);
@@ -24,16 +28,7 @@ final class RollingRestart {
     /// Normal lag: never more than the requests in progress of all clients.
     private static final long LAG_ENTRIES_MAX = 10L * CLIENTS;
 
-    private final Path control;
-    private final PrintWriter out;
-
-    private record Target(String name, int port, AdminPort admin) {}
-
-    /// @param control the socket of the running `dev`
-    RollingRestart(Path control, PrintWriter out) {
-        this.control = control;
-        this.out = out;
-    }
+    private record Target(String name, ClientPort port, AdminPort admin) {}
 
     /// @return whether no operation failed
     boolean run() throws IOException, InterruptedException {
@@ -44,27 +39,20 @@ final class RollingRestart {
         }
         awaitWhole(targets);
         say(CLIENTS + " clients write and read while each node is restarted");
-        var clients = SteadyClients.start(
-                targets.stream().map(Target::port).toList(),
-                CLIENTS,
-                DevTls.context(Control.ask(control, List.of("certs"))));
+        var clients = SteadyClients.start(targets.stream().map(Target::port).toList(), CLIENTS);
         try (clients) {
             TimeUnit.NANOSECONDS.sleep(STEADY.toNanos());
             for (Target target : targets) {
                 long began = System.nanoTime();
                 Control.ask(control, List.of("restart", target.name()));
                 awaitWhole(targets);
-                say(String.format(
-                        Locale.ROOT, "%s restarted, and has caught up after %.1f s", target.name(), seconds(began)));
+                double seconds = (System.nanoTime() - began) / 1e9;
+                say(String.format(Locale.ROOT, "%s restarted, and has caught up after %.1f s", target.name(), seconds));
             }
             TimeUnit.NANOSECONDS.sleep(STEADY.toNanos());
         }
         say(clients.toString());
         return clients.failed() == 0;
-    }
-
-    private static double seconds(long began) {
-        return (System.nanoTime() - began) / 1e9;
     }
 
     private void say(String line) {
@@ -75,9 +63,11 @@ final class RollingRestart {
     private List<Target> targets() throws IOException {
         List<Target> targets = new ArrayList<>();
         AdminToken token = AdminToken.in(control.toAbsolutePath().resolveSibling(""));
+        var access = new Access("", "", DevTls.context(Control.ask(control, List.of("certs"))));
         for (String line : Control.ask(control, List.of("ports")).lines().toList()) {
             String[] words = line.split(" ", -1);
-            targets.add(new Target(words[0], Integer.parseInt(words[1]), token.at(Integer.parseInt(words[2]))));
+            var port = new ClientPort("127.0.0.1", Integer.parseInt(words[1]), access);
+            targets.add(new Target(words[0], port, token.at(Integer.parseInt(words[2]))));
         }
         return targets;
     }

@@ -1,17 +1,16 @@
 package io.quorate.cli.dev;
 
-import io.quorate.server.client.RespClient;
+import io.quorate.cli.status.ClientPort;
+import io.quorate.cli.status.Connection;
 import io.quorate.server.client.RespClient.Refused;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /// Clients like those of an application: each writes its own keys and reads them back. If a node closes the
@@ -24,9 +23,8 @@ final class SteadyClients implements AutoCloseable {
     private static final int ANSWER_MILLIS = 10_000;
     private static final long AGAIN_MILLIS = 5;
 
-    private final List<Integer> ports;
-    private final Optional<SSLContext> tls;
-    private final List<Thread> threads = new ArrayList<>();
+    private final List<ClientPort> ports;
+    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread::new);
     /// Keys of this run only, so that values of an earlier run are never read.
     private final String prefix = "roll:" + ProcessHandle.current().pid() + ":";
 
@@ -36,17 +34,15 @@ final class SteadyClients implements AutoCloseable {
     private final List<String> failures = new ArrayList<>();
     private volatile boolean isStopping;
 
-    private SteadyClients(List<Integer> ports, Optional<SSLContext> tls) {
-        this.tls = tls;
+    private SteadyClients(List<ClientPort> ports) {
         this.ports = ports;
     }
 
-    /// @param ports of the nodes, on loopback
-    static SteadyClients start(List<Integer> ports, int count, Optional<SSLContext> tls) {
-        var clients = new SteadyClients(ports, tls);
+    static SteadyClients start(List<ClientPort> ports, int count) {
+        var clients = new SteadyClients(ports);
         for (int client = 0; client < count; client++) {
             int number = client;
-            clients.threads.add(Thread.ofPlatform().name("client").start(() -> clients.run(number)));
+            clients.threads.execute(() -> clients.run(number));
         }
         return clients;
     }
@@ -58,11 +54,7 @@ final class SteadyClients implements AutoCloseable {
     @Override
     public void close() {
         isStopping = true;
-        try {
-            for (Thread thread : threads) thread.join();
-        } catch (InterruptedException interrupt) {
-            Thread.currentThread().interrupt();
-        }
+        threads.close();
     }
 
     /// The clients' statistics.
@@ -79,7 +71,8 @@ final class SteadyClients implements AutoCloseable {
     }
 
     private void run(int number) {
-        try (var client = new Client(number)) {
+        var client = new Client(number);
+        try (client.connection) {
             for (int i = 0; !isStopping; i++) {
                 String key = prefix + number + ":" + i % KEYS;
                 String value = Integer.toString(i);
@@ -99,10 +92,11 @@ final class SteadyClients implements AutoCloseable {
         if (failure != null) failures.add(failure);
     }
 
-    private final class Client implements AutoCloseable {
+    private final class Client {
         private int node;
         private int attempts;
-        private @Nullable RespClient connection;
+        private final Connection connection =
+                new Connection(() -> ports.get(node).connect(ANSWER_MILLIS));
 
         Client(int number) {
             node = number % ports.size();
@@ -122,32 +116,15 @@ final class SteadyClients implements AutoCloseable {
             while (true) {
                 attempts++;
                 try {
-                    RespClient its = connection;
-                    if (its == null) {
-                        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.get(node));
-                        its = new RespClient(address, ANSWER_MILLIS, tls.orElse(null));
-                    }
-                    connection = its;
-                    return Objects.requireNonNullElse(its.ask(request), "nothing");
+                    return Objects.requireNonNullElse(connection.client().ask(request), "nothing");
                 } catch (IOException closed) {
-                    close();
+                    connection.close();
                     node = (node + 1) % ports.size();
                     if (System.nanoTime() - began > TimeUnit.SECONDS.toNanos(OPERATION_SECONDS_MAX)) {
                         return new Refused(closed.toString());
                     }
                     TimeUnit.MILLISECONDS.sleep(AGAIN_MILLIS);
                 }
-            }
-        }
-
-        @Override
-        public void close() {
-            RespClient its = connection;
-            connection = null;
-            try {
-                if (its != null) its.close();
-            } catch (IOException gone) {
-                // The connection is closed anyway.
             }
         }
     }

@@ -66,10 +66,7 @@ final class Clash {
     }
 
     private void look() throws IOException {
-        List<@Nullable Object> counts = targets.of(database)
-                .askAll(waiting.stream()
-                        .map(key -> new String[] {"EXISTS", key})
-                        .toList());
+        List<@Nullable Object> counts = targets.of(database).askEach(waiting, "EXISTS");
         for (int i = 0; i < counts.size(); i++) {
             if (!Long.valueOf(1).equals(counts.get(i))) hasMissing = true;
             else if (present.size() < KEYS_AT_ONCE) present.add(Dropped.name(database, waiting.get(i)));

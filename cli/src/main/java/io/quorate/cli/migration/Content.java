@@ -28,8 +28,6 @@ record Content(long value, long lasting, long deadlineMillis, long fieldMillis) 
     /// A value that cannot be read, or is being written.
     static final Content UNKNOWN = new Content(1, 1, Expiry.NEVER, Long.MAX_VALUE);
 
-    private static final String PENDING_AT_ONCE = "1000";
-
     /// The payloads of a value, in order.
     interface Pieces {
         void forEach(Value.Reader reader) throws IOException;
@@ -96,7 +94,7 @@ record Content(long value, long lasting, long deadlineMillis, long fieldMillis) 
 
         private void add(StreamPart part) {
             switch (part) {
-                case StreamPart.Entry(StreamEntry entry) -> addEntry(entry.id(), entry.fields());
+                case StreamPart.Entry(StreamEntry entry) -> addEntry(entry);
                 case StreamPart.Marks marks -> last = marks.last(); // the last piece has the true marks
                 case StreamPart.Group group -> addOfGroup(group.name(), group.last(), null);
                 case StreamPart.Reader _ -> {}
@@ -108,10 +106,7 @@ record Content(long value, long lasting, long deadlineMillis, long fieldMillis) 
         void add(List<?> page, List<Long> deadlines) {
             for (int i = 0; i < page.size(); i++) {
                 if (page.get(i) instanceof List<?> entry) {
-                    addEntry(
-                            Paging.idOf(entry.getFirst()),
-                            ((List<?>) entry.getLast())
-                                    .stream().map(Export::bytes).toList());
+                    addEntry(Paging.entryOf(entry));
                     continue;
                 }
                 byte[] name = Export.bytes(page.get(i));
@@ -129,15 +124,12 @@ record Content(long value, long lasting, long deadlineMillis, long fieldMillis) 
             for (Object group : stream.list("XINFO", "GROUPS", stream.key())) {
                 String name = (String) Export.field((List<?>) group, "name");
                 addOfGroup(Export.bytes(name), Paging.idOf(Export.field((List<?>) group, "last-delivered-id")), null);
-                for (String from = "-"; ; ) {
-                    List<?> page = stream.list("XPENDING", stream.key(), name, from, "+", PENDING_AT_ONCE);
-                    if (page.isEmpty()) break;
+                stream.forEachPending(name, null, page -> {
                     for (Object each : page) {
                         List<?> pending = (List<?>) each;
                         addOfGroup(Export.bytes(name), Paging.idOf(pending.getFirst()), Export.bytes(pending.get(1)));
-                        from = "(" + pending.getFirst();
                     }
-                }
+                });
             }
         }
 
@@ -160,9 +152,9 @@ record Content(long value, long lasting, long deadlineMillis, long fieldMillis) 
             else timed += digest;
         }
 
-        private void addEntry(StreamId id, List<byte[]> fields) {
-            ordered.add(id.toString()).add(fields.size());
-            fields.forEach(ordered::add);
+        private void addEntry(StreamEntry entry) {
+            ordered.add(entry.id().toString()).add(entry.fields().size());
+            entry.fields().forEach(ordered::add);
         }
 
         /// @param consumer that of a pending entry; null for the group itself

@@ -192,13 +192,7 @@ public final class Export {
         }
 
         void copyBySize(List<String> keys) throws IOException {
-            if (!keys.isEmpty())
-                Batches.cut(
-                        keys,
-                        target.askAll(keys.stream()
-                                .map(key -> request("MEMORY", "USAGE", key))
-                                .toList()),
-                        this::copy);
+            if (!keys.isEmpty()) Batches.cut(keys, target.askEach(keys, request("MEMORY", "USAGE")), this::copy);
         }
 
         void copy(List<String> keys, boolean isLarge) throws IOException {

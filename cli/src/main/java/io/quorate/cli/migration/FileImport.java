@@ -10,6 +10,7 @@ import io.quorate.cli.rdb.RdbReader;
 import io.quorate.cli.rdb.RdbWriter;
 import io.quorate.cli.rdb.Value;
 import io.quorate.server.client.RespClient;
+import io.quorate.server.process.WorkFolder;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.FileInputStream;
@@ -84,7 +85,7 @@ public final class FileImport {
         long began = System.nanoTime();
         job.to().connect().close();
         try (var targets = job.targets();
-                var own = new Scratch(scratch)) {
+                var own = new WorkFolder(scratch, "quorate-import")) {
             List<Named> files = new ArrayList<>();
             for (Path file : named) files.add(readable(file, own));
             String stamps = stamps(files);
@@ -215,10 +216,10 @@ public final class FileImport {
         }
     }
 
-    private static Named readable(Path file, Scratch own) throws IOException {
+    private static Named readable(Path file, WorkFolder own) throws IOException {
         boolean isInput = file.equals(STANDARD_INPUT);
         if (!isInput && Files.isRegularFile(file)) return new Named(file.toString(), file);
-        Path copy = own.folder().resolve("input");
+        Path copy = own.path().resolve("input");
         try (InputStream in = isInput ? System.in : new FileInputStream(file.toFile())) {
             Files.copy(in, copy);
         }
@@ -248,14 +249,14 @@ public final class FileImport {
     }
 
     /// @return an RDB file with the libraries, and with the keys that commands use
-    private Path replay(List<Named> files, Scratch own, long totalKib) throws IOException {
-        Server node = own.startNode(job.to().database());
+    private Path replay(List<Named> files, WorkFolder own, long totalKib) throws IOException {
+        Server node = ScratchNode.start(own, job.to().database());
         var held = new HeldDeadlines(true);
         Progress progress = progress(totalKib);
-        var temporary = new Job(node, job.choice(), own.folder().resolve("state"), true, job.quiet(), false, out);
+        var temporary = new Job(node, job.choice(), own.path().resolve("state"), true, job.quiet(), false, out);
         try (var targets = temporary.targets();
                 var ledger = Ledger.open(temporary, List.of("files"));
-                var journal = new KeyJournal(own.folder().resolve("keys"))) {
+                var journal = new KeyJournal(own.path().resolve("keys"))) {
             var loader = new Loader(targets, ledger, held, leftovers, journal, _ -> show(progress));
             try (var replay = new Replay(
                     targets, "" + UUID.randomUUID(), journal, loader, null, new Outcomes(targets, progress))) {
@@ -276,7 +277,7 @@ public final class FileImport {
             }
         }
         progress.close();
-        Path result = own.folder().resolve("result.rdb");
+        Path result = own.path().resolve("result.rdb");
         var said = new StringWriter();
         if (new Export(node, new PrintWriter(said)).run(result, RdbWriter.Format.REDIS, false)) return result;
         throw new MigrationException("the result of the log cannot be read back: " + said);

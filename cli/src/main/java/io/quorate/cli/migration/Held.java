@@ -28,16 +28,10 @@ record Held(String key, Content content, String payload) {
 
     /// Reads keys of any size, some at a time.
     static void forEach(Target target, List<String> keys, Reader reader) throws IOException {
-        Batches.cut(keys, sizes(target, keys), (some, isLarge) -> {
+        Batches.cut(keys, target.askEach(keys, "MEMORY", "USAGE"), (some, isLarge) -> {
             long nowMillis = System.currentTimeMillis();
             reader.take(isLarge ? List.of(large(target, some.getFirst(), nowMillis)) : small(target, some, nowMillis));
         });
-    }
-
-    /// The replies to `MEMORY USAGE`.
-    static List<@Nullable Object> sizes(Target target, List<String> keys) throws IOException {
-        return target.askAll(
-                keys.stream().map(key -> new String[] {"MEMORY", "USAGE", key}).toList());
     }
 
     /// The two requests that read a key.

@@ -67,12 +67,8 @@ final class HeldDeadlines {
         if (!hasAny) return;
         journal.forEach((database, keys) -> {
             Target target = targets.of(database);
-            List<@Nullable Object> deadlines = target.askAll(
-                    keys.stream().map(key -> new String[] {"PEXPIRETIME", key}).toList());
-            List<@Nullable Object> types = hasFields
-                    ? target.askAll(
-                            keys.stream().map(key -> new String[] {"TYPE", key}).toList())
-                    : List.of();
+            List<@Nullable Object> deadlines = target.askEach(keys, "PEXPIRETIME");
+            List<@Nullable Object> types = hasFields ? target.askEach(keys, "TYPE") : List.of();
             List<String[]> requests = new ArrayList<>();
             for (int i = 0; i < keys.size(); i++) {
                 if (hasFields && "hash".equals(types.get(i))) releaseFields(target, keys.get(i));

@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes a collection to an RDB file, page by page, in a plain form.
 final class LargeExport {
-    private static final String PENDING_AT_ONCE = "1000";
-
     private final Paging collection;
     private final RdbWriter writer;
     private final String key;
@@ -74,12 +72,8 @@ final class LargeExport {
     }
 
     private void putEntries(List<?> page) {
-        List<StreamEntry> entries = page.stream()
-                .map(each -> (List<?>) each)
-                .map(entry -> new StreamEntry(
-                        Paging.idOf(entry.getFirst()),
-                        ((List<?>) entry.getLast()).stream().map(Export::bytes).toList()))
-                .toList();
+        List<StreamEntry> entries =
+                page.stream().map(each -> Paging.entryOf((List<?>) each)).toList();
         ByteSink payload = DumpWriter.stream(entries).end();
         var nodes = new ByteSource(payload.array(), 1, payload.size() - 1 - Dump.FOOTER_BYTES);
         count += PackedStrings.length(nodes);
@@ -117,15 +111,10 @@ final class LargeExport {
 
     /// @param consumer null for all entries of the group, which also have their deliveries
     private void putPending(String group, @Nullable String consumer, long nowMillis) throws IOException {
-        for (String from = "-"; ; ) {
-            List<?> page = consumer == null
-                    ? collection.list("XPENDING", key, group, from, "+", PENDING_AT_ONCE)
-                    : collection.list("XPENDING", key, group, from, "+", PENDING_AT_ONCE, consumer);
-            if (page.isEmpty()) return;
+        collection.forEachPending(group, consumer, page -> {
             for (Object each : page) {
                 List<?> pending = (List<?>) each;
                 StreamId id = Paging.idOf(pending.getFirst());
-                from = "(" + id;
                 sink.putLong(id.millis());
                 sink.putLong(id.sequence());
                 if (consumer != null) continue;
@@ -133,7 +122,7 @@ final class LargeExport {
                 putNumbers((Long) pending.get(3));
             }
             flush();
-        }
+        });
     }
 
     private void putIdAsNumbers(Object text) {

@@ -1,5 +1,6 @@
 package io.quorate.cli.migration;
 
+import io.quorate.core.collection.StreamEntry;
 import io.quorate.core.collection.StreamId;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
@@ -18,6 +19,7 @@ record Paging(Asker server, String key, String type, int elements) {
     private static final int ELEMENTS_MAX = 1_000;
     private static final int ELEMENTS_USUAL = 256;
     private static final int PAGE_BYTES = 1 << 20;
+    private static final String PENDING_AT_ONCE = "1000";
     private static final Map<String, String> LENGTHS =
             Map.of("list", "LLEN", "set", "SCARD", "zset", "ZCARD", "hash", "HLEN", "stream", "XLEN");
 
@@ -82,6 +84,20 @@ record Paging(Asker server, String key, String type, int elements) {
         } while (!cursor.equals("0"));
     }
 
+    /// Reads the pending entries of a stream's group, as `XPENDING` lists them.
+    ///
+    /// @param consumer null for those of all consumers
+    void forEachPending(String group, @Nullable String consumer, Reader reader) throws IOException {
+        for (String from = "-"; ; ) {
+            List<?> page = consumer == null
+                    ? list("XPENDING", key, group, from, "+", PENDING_AT_ONCE)
+                    : list("XPENDING", key, group, from, "+", PENDING_AT_ONCE, consumer);
+            if (page.isEmpty()) return;
+            reader.take(page);
+            from = "(" + ((List<?>) page.getLast()).getFirst();
+        }
+    }
+
     /// The deadlines of the fields of a hash's page; -1 for each that has none, and 1 for one that has expired
     /// since.
     List<Long> deadlines(List<?> page) throws IOException {
@@ -104,6 +120,13 @@ record Paging(Asker server, String key, String type, int elements) {
         if (reply instanceof List<?> list) return list;
         throw new RefusedException(command + " " + Dropped.printable(key) + " was refused: "
                 + (reply instanceof RespClient.Refused(String why) ? why : reply));
+    }
+
+    /// An element of a stream's page.
+    static StreamEntry entryOf(List<?> entry) {
+        List<?> fields = (List<?>) entry.getLast();
+        return new StreamEntry(
+                idOf(entry.getFirst()), fields.stream().map(Export::bytes).toList());
     }
 
     static StreamId idOf(@Nullable Object text) {

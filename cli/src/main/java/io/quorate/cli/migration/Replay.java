@@ -192,9 +192,7 @@ final class Replay implements AutoCloseable {
     }
 
     private void flush(Step step, int database, List<String> keys) throws IOException {
-        if (wipes(step, database))
-            targets.of(database)
-                    .askAll(keys.stream().map(key -> new String[] {"DEL", key}).toList());
+        if (wipes(step, database)) targets.of(database).askEach(keys, "DEL");
     }
 
     /// True if no command waits.

@@ -85,7 +85,7 @@ final class ReplayGuard {
     private Part bySize(int database, List<String> keys, String position) throws IOException {
         var part = new Part(
                 database, ledger.receipts().nameOf(position + " " + database), new ArrayList<>(), new ArrayList<>());
-        List<@Nullable Object> sizes = Held.sizes(targets.of(database), keys);
+        List<@Nullable Object> sizes = targets.of(database).askEach(keys, "MEMORY", "USAGE");
         for (int i = 0; i < keys.size(); i++) {
             long bytes = sizes.get(i) instanceof Long known ? known : 0;
             boolean isSmall = bytes <= (ledger.isOverwriting() ? OVERWRITTEN_BYTES_MAX : VALUE_BYTES_MAX);

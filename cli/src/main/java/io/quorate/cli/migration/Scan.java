@@ -143,11 +143,7 @@ final class Scan implements Source, Closeable {
                 List<String> keys = new ArrayList<>();
                 for (Object key : (List<?>) page.getLast())
                     if (reader.takes(database, (String) key)) keys.add((String) key);
-                List<@Nullable Object> sizes = ask(
-                        client,
-                        keys.stream()
-                                .map(key -> new String[] {"MEMORY", "USAGE", key})
-                                .toList());
+                List<@Nullable Object> sizes = ask(client, Target.requests(keys, "MEMORY", "USAGE"));
                 Batches.cut(keys, sizes, (some, isLarge) -> {
                     if (!isLarge || !readInPages(client, expiry, database, some.getFirst(), reader))
                         readWhole(client, expiry, database, some, reader);
@@ -237,9 +233,7 @@ final class Scan implements Source, Closeable {
             if (own.isEmpty()) continue;
             RespClient client = clientOf(master);
             if (!master.isOfCluster()) client.call("SELECT", "" + database);
-            List<@Nullable Object> counts = ask(
-                    client,
-                    own.stream().map(key -> new String[] {"EXISTS", key}).toList());
+            List<@Nullable Object> counts = ask(client, Target.requests(own, "EXISTS"));
             for (int i = 0; i < own.size(); i++) {
                 if (Long.valueOf(0).equals(counts.get(i))) lacking.add(own.get(i));
                 if (!(counts.get(i) instanceof RespClient.Refused(String why))) continue;

@@ -1,11 +1,11 @@
 package io.quorate.cli.migration;
 
+import io.quorate.cli.status.ClientPort;
 import io.quorate.server.client.RespClient;
 import io.quorate.server.tls.TlsFailure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.OptionalInt;
 import javax.net.ssl.SSLContext;
@@ -46,14 +46,9 @@ public record Server(
                 host,
                 port,
                 database,
-                otherUser.isEmpty() ? user : bytes(otherUser),
-                otherPassword.isEmpty() ? password : bytes(otherPassword),
+                otherUser.isEmpty() ? user : ClientPort.bytes(otherUser),
+                otherPassword.isEmpty() ? password : ClientPort.bytes(otherPassword),
                 tls);
-    }
-
-    /// The form in which a [RespClient] sends a text.
-    private static String bytes(String text) {
-        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
     /// Connects and authenticates.
@@ -112,15 +107,10 @@ public record Server(
         return host + ":" + port;
     }
 
-    /// The server's address without database and password.
-    private String withoutDatabase() {
-        return (tls.isPresent() ? "rediss://" : "redis://") + (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":"
-                + port;
-    }
-
     /// The server's address without the password.
     @Override
     public String toString() {
-        return withoutDatabase() + (database.orElse(0) == 0 ? "" : "/" + database.getAsInt());
+        return (tls.isPresent() ? "rediss://" : "redis://") + (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":"
+                + port + (database.orElse(0) == 0 ? "" : "/" + database.getAsInt());
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.cli.migration;
 
+import io.quorate.cli.status.Connection;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The server that keys are copied to. Requests are repeated while it cannot answer, for example during a failover.
@@ -36,12 +38,12 @@ final class Target implements AutoCloseable {
     private final int database;
     private final SizeLimits limits;
     private final Predicate<String> waitsOn;
-    private @Nullable RespClient client;
+    private final Connection connection;
 
     /// @param database number of the database
     Target(Server server, int database) throws IOException {
         this(server, database, _ -> false);
-        client = connect();
+        connection.client();
     }
 
     /// A target that connects with its first request.
@@ -53,18 +55,9 @@ final class Target implements AutoCloseable {
         this.database = database;
         this.waitsOn = waitsOn;
         limits = new SizeLimits(server);
-    }
-
-    /// Keys are independent of each other, so a cluster need not order them. A server that refuses that is only slower.
-    private RespClient connect() throws IOException {
-        RespClient opened = server.connect(database);
-        try {
-            var _ = opened.ask("CLIENT", "CAPA", "key-order");
-            return opened;
-        } catch (IOException broken) {
-            opened.close();
-            throw broken;
-        }
+        // Keys are independent of each other, so a cluster need not order them. A server that refuses that is only
+        // slower.
+        connection = new Connection(() -> Connection.greeted(server.connect(database), "CLIENT", "CAPA", "key-order"));
     }
 
     int database() {
@@ -108,6 +101,20 @@ final class Target implements AutoCloseable {
         for (int i = 0; i < requests.size(); i++)
             answers.set(i, SaltedKeys.replyTo(requests.get(i), answers.get(i), this));
         return answers;
+    }
+
+    /// As [#askAll], with a request for each key.
+    ///
+    /// @param words those before the key
+    List<@Nullable Object> askEach(List<String> keys, String... words) throws IOException {
+        return askAll(requests(keys, words));
+    }
+
+    /// The requests of [#askEach].
+    static List<String[]> requests(List<String> keys, String... words) {
+        return keys.stream()
+                .map(key -> Stream.concat(Stream.of(words), Stream.of(key)).toArray(String[]::new))
+                .toList();
     }
 
     /// Replies that are on their way.
@@ -194,8 +201,7 @@ final class Target implements AutoCloseable {
 
     /// Sends the requests that are not too large. The others get refusals in their places.
     private Replies send(List<String[]> requests) throws IOException {
-        if (client == null) client = connect();
-        RespClient open = client;
+        RespClient open = connection.client();
         List<String[]> fitting = new ArrayList<>(requests.size());
         List<Replies> replies = new ArrayList<>(requests.size());
         for (String[] request : requests) {
@@ -288,13 +294,7 @@ final class Target implements AutoCloseable {
     @Override
     public void close() {
         lanes.forEach(Target::close);
-        RespClient open = client;
-        client = null;
-        try {
-            if (open != null) open.close();
-        } catch (IOException _) {
-            // The connection was already broken.
-        }
+        connection.close();
     }
 
     @Override

@@ -64,7 +64,7 @@ public record ClientPort(String host, int port, Access access) implements Cluste
     }
 
     /// The form in which a [RespClient] sends a text.
-    private static String bytes(String text) {
+    public static String bytes(String text) {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 

@@ -9,16 +9,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// Formats a [ClusterReport] for people.
-public final class StatusReport {
+public record StatusReport(ClusterReport said) {
     private static final int LEADERLESS_SHOWN = 4;
 
     private static final String UNKNOWN = "unknown";
-
-    private final ClusterReport said;
-
-    public StatusReport(ClusterReport said) {
-        this.said = said;
-    }
 
     /// The members of the cluster and their states.
     public String members() {

@@ -2,6 +2,7 @@ package io.quorate.cli.terminal;
 
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,6 +33,17 @@ public abstract class BaseCommand implements Callable<Integer> {
 
     protected final ParameterException wrong(String why, Exception cause) {
         return new ParameterException(spec.commandLine(), why, cause);
+    }
+
+    /// Makes a value from arguments, which are refused if that throws an [IllegalArgumentException].
+    ///
+    /// @param prefix stands before the exception's message
+    protected final <T> T parsed(String prefix, Supplier<T> parser) {
+        try {
+            return parser.get();
+        } catch (IllegalArgumentException invalid) {
+            throw wrong(prefix + invalid.getMessage(), invalid);
+        }
     }
 
     protected final void refuseIf(boolean isWrong, String why) {

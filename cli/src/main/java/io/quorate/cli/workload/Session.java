@@ -1,5 +1,6 @@
 package io.quorate.cli.workload;
 
+import io.quorate.cli.status.Connection;
 import io.quorate.server.client.RespClient;
 import io.quorate.verify.history.History;
 import io.quorate.verify.history.Invocation;
@@ -70,8 +71,8 @@ public final class Session implements AutoCloseable {
     private final int number;
     private final LongSupplier clock;
     private final Duration patience;
+    private final Connection connection;
     private int turn;
-    private @Nullable RespClient client;
 
     /// @param clock microseconds since the start
     public Session(Endpoints servers, int number, LongSupplier clock) {
@@ -88,6 +89,7 @@ public final class Session implements AutoCloseable {
         this.number = number;
         this.clock = clock;
         turn = number;
+        connection = new Connection(() -> servers.connect(turn++));
     }
 
     public int number() {
@@ -213,8 +215,7 @@ public final class Session implements AutoCloseable {
 
     private RespClient connected() throws NotDone {
         try {
-            if (client == null) client = servers.connect(turn++);
-            return client;
+            return connection.client();
         } catch (IOException failure) {
             throw new NotDone("no connection: " + failure.getMessage(), failure);
         }
@@ -223,11 +224,6 @@ public final class Session implements AutoCloseable {
     /// Ends the connection. The next request goes to the next server.
     @Override
     public void close() {
-        try {
-            if (client != null) client.close();
-        } catch (IOException gone) {
-            // The socket is closed despite the error.
-        }
-        client = null;
+        connection.close();
     }
 }

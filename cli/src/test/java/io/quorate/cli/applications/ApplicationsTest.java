@@ -107,7 +107,7 @@ class ApplicationsTest {
     @Test
     @Tag("slow")
     void applicationsWorkOnWhileLeadersDie() throws Exception {
-        try (var cluster = ClusterProcesses.start(NODES, folder, ClusterProcesses.BRIEF)) {
+        try (var cluster = ClusterProcesses.start(NODES, folder)) {
             List<Partition> first = ClusterReport.ask(cluster.admin(2)).partitions();
             try (var applications = Applications.start(Application.ALL, cluster.port(0), cluster.port(1), "faults")) {
                 applications.awaitDone(JOBS);

@@ -45,7 +45,7 @@ class HostileClientsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        nodes = ClusterProcesses.start(NODES, folder, ClusterProcesses.BRIEF);
+        nodes = ClusterProcesses.start(NODES, folder);
     }
 
     @AfterAll

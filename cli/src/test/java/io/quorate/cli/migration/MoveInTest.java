@@ -83,7 +83,7 @@ class MoveInTest {
                         "0",
                         "--repl-backlog-size",
                         "64mb");
-                var cluster = ClusterProcesses.start(NODES, folder, ClusterProcesses.BRIEF)) {
+                var cluster = ClusterProcesses.start(NODES, folder)) {
             try (var before = new Script("node", "moved.mjs", "" + redis.port(), "old")) {
                 before.awaitMore(LINES);
                 try (var killed = follow(redis.port(), cluster.port(0))) {
@@ -193,7 +193,7 @@ class MoveInTest {
 
     @Test
     void theClientsOfSentinelFindAnotherNode() throws Exception {
-        try (var cluster = ClusterProcesses.start(NODES, folder, ClusterProcesses.BRIEF)) {
+        try (var cluster = ClusterProcesses.start(NODES, folder)) {
             List<Integer> ports =
                     IntStream.range(0, NODES).mapToObj(cluster::port).toList();
             RedisURI.Builder address =

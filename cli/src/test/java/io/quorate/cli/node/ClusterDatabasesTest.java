@@ -27,7 +27,7 @@ class ClusterDatabasesTest {
     void eachDatabaseKeepsItsKeys() throws Exception {
         Path backup = folder.resolve("backup");
         Path restored = folder.resolve("restored");
-        try (var cluster = ClusterProcesses.start(NODES, folder, ClusterProcesses.BRIEF)) {
+        try (var cluster = ClusterProcesses.start(NODES, folder)) {
             try (var client = new RespClient(cluster.port(0))) {
                 fill(client);
             }

@@ -32,7 +32,7 @@ class ClusterRestoreTest {
         Path backup = folder.resolve("backup");
         Path restored = folder.resolve("restored");
         long asked;
-        try (var cluster = ClusterProcesses.start(NODES, folder, ClusterProcesses.BRIEF)) {
+        try (var cluster = ClusterProcesses.start(NODES, folder)) {
             try (var client = new RespClient(cluster.port(2))) {
                 for (int pair = 0; pair < PAIRS; pair++)
                     client.call("MSET", prefix(pair) + "1", "first", prefix(pair) + "2", "first");

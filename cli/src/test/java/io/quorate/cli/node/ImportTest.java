@@ -164,7 +164,7 @@ class ImportTest {
     void tablesWithoutLeadersTakeWhatTheyCan() throws Exception {
         try (var from = Launched.start(folder.resolve("from"), List.of(), SmallStore.options());
                 var source = new RespClient(from.port());
-                var cluster = ClusterProcesses.start(3, folder, ClusterProcesses.BRIEF);
+                var cluster = ClusterProcesses.start(3, folder);
                 var target = new RespClient(cluster.port(0))) {
             create(target, "device", "conflict=lww");
             create(target, "likes", "conflict=crdt");
@@ -260,7 +260,7 @@ class ImportTest {
     @Test
     @Tag("faults")
     void allDatabasesOfAClusterAreCopiedThroughAnyNode() throws Exception {
-        try (var cluster = ClusterProcesses.start(3, folder, ClusterProcesses.BRIEF);
+        try (var cluster = ClusterProcesses.start(3, folder);
                 var source = new RespClient(cluster.port(0));
                 var node = Launched.start(folder.resolve("to"), List.of(), SmallStore.options());
                 var target = new RespClient(node.port())) {
@@ -281,7 +281,7 @@ class ImportTest {
     void anImportSurvivesTheDeathOfANode() throws Exception {
         try (var redis = redis();
                 var source = new RespClient(redis.port());
-                var cluster = ClusterProcesses.start(3, folder, ClusterProcesses.BRIEF);
+                var cluster = ClusterProcesses.start(3, folder);
                 var target = new RespClient(cluster.port(0))) {
             MixedKeys.fill(source);
             var copied = copy(redis.port(), cluster.port(0));

@@ -3,34 +3,24 @@ package io.quorate.cli.migration;
 import io.quorate.cli.cluster.NodeLauncher;
 import io.quorate.server.config.FreePorts;
 import io.quorate.server.process.WorkFolder;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 
-/// A temporary folder of an import, and a node in it if one is needed. Both also go when a signal ends the process.
-final class Scratch implements Closeable {
-    private final WorkFolder folder;
-
-    Scratch(Path parent) throws IOException {
-        folder = new WorkFolder(parent, "quorate-import");
-    }
-
-    Path folder() {
-        return folder.path();
-    }
+/// The temporary node on which an import replays a log. It ends with its folder, also when a signal ends the process.
+final class ScratchNode {
+    private ScratchNode() {}
 
     /// Starts an empty node that only this process can use, and waits until it serves.
     ///
     /// @param database for the node's address
-    Server startNode(OptionalInt database) throws IOException {
+    static Server start(WorkFolder folder, OptionalInt database) throws IOException {
         var server = new Server("127.0.0.1", FreePorts.next(), database, "", "" + UUID.randomUUID(), Optional.empty());
         ProcessBuilder node = NodeLauncher.withOwnHeap(List.of(
-                "--data=" + folder().resolve("data"),
+                "--data=" + folder.path().resolve("data"),
                 "--host=" + server.host(),
                 "--port=" + server.port(),
                 "--admin-port=-1",
@@ -39,7 +29,7 @@ final class Scratch implements Closeable {
                 "--set=proto-max-bulk-len=512MiB",
                 "--set=limits.request-bytes=2GiB",
                 "--set=limits.arguments=16777216",
-                "--set=requirepass-file=" + Files.writeString(folder().resolve("password"), server.password())));
+                "--set=requirepass-file=" + Files.writeString(folder.path().resolve("password"), server.password())));
         folder.start("the temporary node for the log", node).awaitReady(() -> accepts(server));
         return server;
     }
@@ -52,10 +42,5 @@ final class Scratch implements Closeable {
             if (early instanceof MigrationException && early.getCause() == null) throw early;
             return false;
         }
-    }
-
-    @Override
-    public void close() throws IOException {
-        folder.close();
     }
 }
