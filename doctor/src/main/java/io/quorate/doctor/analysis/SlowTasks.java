@@ -16,20 +16,11 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /// Finds the task that holds up its stage, and the reason.
-final class SlowTasks {
+///
+/// @param lostMillisMin least time that is worth a finding
+record SlowTasks(int cores, IdleCores idle, long lostMillisMin) {
     /// Factor by which a task's time or data must exceed the median of the others.
     private static final int EXCESS_MIN = 2;
-
-    private final int cores;
-    private final IdleCores idle;
-    private final long lostMillisMin;
-
-    /// @param lostMillisMin least time that is worth a finding
-    SlowTasks(int cores, IdleCores idle, long lostMillisMin) {
-        this.cores = cores;
-        this.idle = idle;
-        this.lostMillisMin = lostMillisMin;
-    }
 
     /// Judges the task with the most data first: a straggler beside it must not hide it.
     Optional<Finding> of(Stage stage) {

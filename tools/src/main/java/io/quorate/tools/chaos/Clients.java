@@ -10,10 +10,11 @@ import io.quorate.cli.workload.Session;
 import io.quorate.core.report.TextTable;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -47,8 +48,10 @@ final class Clients implements AutoCloseable {
     private final Changes feed = new Changes("fed");
     private final AtomicLong pageCount = new AtomicLong();
     private final Tide tide = new Tide();
-    private final List<Chore> chores = new ArrayList<>();
-    private final List<Session> connections = new ArrayList<>();
+    private final ExecutorService threads =
+            Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory());
+    private volatile boolean isOver;
+    private int clientCount;
     private int episodeCount;
 
     /// Creates the tables. Each takes a search through all keys, so this is done before there are many.
@@ -92,7 +95,7 @@ final class Clients implements AutoCloseable {
         repeat(PAUSE, PATIENCE, tide::step);
         repeat(PAUSE, Duration.ZERO, client -> client.attempt(feed::write));
         repeat(PAUSE, PATIENCE, client -> feed.read(client, " BLOCK 1000"));
-        chores.add(new Chore(Duration.ofSeconds(2), this::viewConsole, wrong));
+        repeat(Duration.ofSeconds(2), Duration.ZERO, _ -> viewConsole());
     }
 
     /// A client that repeats its requests until a fault is over.
@@ -106,10 +109,21 @@ final class Clients implements AutoCloseable {
         return new Session(new AnyNode(cluster, ANSWER_MILLIS), first, () -> System.nanoTime() / 1_000, patience);
     }
 
+    /// Has a client repeat a step on a thread of its own, until [#close] or until a check of the step fails.
     private void repeat(Duration pause, Duration patience, Session.Step step) {
-        Session client = session(cluster, connections.size(), patience);
-        connections.add(client);
-        chores.add(new Chore(pause, () -> step.run(client), wrong));
+        Session client = session(cluster, clientCount++, patience);
+        threads.execute(() -> {
+            try (client) {
+                while (!isOver) {
+                    step.run(client);
+                    Thread.sleep(pause);
+                }
+            } catch (IOException failure) {
+                wrong.accept(String.valueOf(failure.getMessage()));
+            } catch (InterruptedException | RuntimeException failure) {
+                wrong.accept(failure.toString());
+            }
+        });
     }
 
     private void viewConsole() {
@@ -177,8 +191,8 @@ final class Clients implements AutoCloseable {
 
     @Override
     public void close() {
-        chores.forEach(Chore::close);
-        connections.forEach(Session::close);
+        isOver = true;
+        threads.close();
         histories.close();
     }
 }

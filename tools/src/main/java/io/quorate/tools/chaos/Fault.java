@@ -72,9 +72,9 @@ enum Fault {
                 case KILL, POWER -> cluster.kill(node);
                 case RESTART -> stop(cluster, node);
                 case PAUSE -> cluster.pause(node);
-                case ISOLATE -> around.hosts().isolate(node);
-                case ONE_WAY -> loseFrom(around.hosts(), cluster.size(), node, 1);
-                case LOSS -> loseFrom(around.hosts(), cluster.size(), node, LOST);
+                case ISOLATE -> around.network().isolate(node);
+                case ONE_WAY -> loseFrom(around.network(), cluster.size(), node, 1);
+                case LOSS -> loseFrom(around.network(), cluster.size(), node, LOST);
             }
         }
     }
@@ -85,7 +85,7 @@ enum Fault {
             switch (effect) {
                 case ENDS -> cluster.launch(node);
                 case STOPS -> cluster.resume(node);
-                case CUTS -> around.hosts().heal();
+                case CUTS -> around.network().heal();
             }
         }
     }

@@ -11,15 +11,9 @@ import java.util.List;
 
 /// BullMQ with a producer and a worker, from the applications of the tests. It ends with an error if a completed job
 /// runs again, and does not end while a job is missing.
-final class JobQueue implements AutoCloseable {
+record JobQueue(ChildProcess process) implements AutoCloseable {
     private static final List<String> FILES = List.of("package.json", "package-lock.json", "bullmq.mjs", "work.mjs");
     private static final Duration END_WITHIN = Duration.ofMinutes(3);
-
-    private final ChildProcess process;
-
-    private JobQueue(ChildProcess process) {
-        this.process = process;
-    }
 
     /// Copies the application into a folder, and installs its packages there.
     ///

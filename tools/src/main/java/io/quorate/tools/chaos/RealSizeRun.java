@@ -3,7 +3,6 @@ package io.quorate.tools.chaos;
 import io.quorate.cli.cluster.ClusterProcesses;
 import io.quorate.cli.cluster.S3Server;
 import io.quorate.cli.cluster.SystemCommand;
-import io.quorate.cli.status.ClusterReport;
 import io.quorate.cli.workload.Session;
 import io.quorate.core.report.TextTable;
 import java.io.IOException;
@@ -22,7 +21,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /// Five nodes with two shards each and more data than memory, under [Clients], a [JobQueue] and scheduled backups.
@@ -49,7 +47,6 @@ final class RealSizeRun {
     private static final int NODES = 5;
     private static final int WATCHED = 0;
     private static final int FAULTS_A_ROUND = 3;
-    private static final Duration MOVES_WITHIN = Duration.ofMinutes(20);
     private static final Duration EPISODE = Duration.ofSeconds(15);
     private static final String BACKUPS = "chaos";
 
@@ -124,10 +121,11 @@ final class RealSizeRun {
                 .ifPresent(line -> fail(log + " has an exception near line " + line + ": " + lines.get(line - 1)));
     }
 
-    private final class Rounds implements Upheaval.Stage {
+    private final class Rounds {
         private final ClusterProcesses cluster;
         private final Surroundings around;
         private final Session operator;
+        private final Upheaval.Stage stage;
         private final Clients clients;
         private final Ballast ballast = new Ballast((long) dataMegabytes << 20, random.split());
         private final ArrayDeque<Upheaval> upheavals = new ArrayDeque<>();
@@ -141,6 +139,7 @@ final class RealSizeRun {
             this.cluster = cluster;
             this.around = around;
             this.operator = operator;
+            stage = new Upheaval.Stage(cluster, around, operator, this::pass);
             Clients.createTables(operator);
             ballast.fill(operator);
             say(clock() + "  " + dataMegabytes + " MiB are written");
@@ -192,8 +191,9 @@ final class RealSizeRun {
             Upheaval next = upheavals.remove();
             int node = next == Upheaval.JOIN || next == Upheaval.LEAVE ? NODES : random.nextInt(WATCHED + 1, NODES);
             String at = clock();
-            next.befall(this, node);
-            awaitRest("the replicas of", node, member -> member.condition().matches("fit|slow"));
+            next.befall(stage, node);
+            stage.awaitRest(
+                    "the replicas of", node, member -> member.condition().matches("fit|slow"));
             conclude(at, next.of(node), next == Upheaval.LOST_DISK ? Ledger.Harm.DISK : Ledger.Harm.LEAD);
         }
 
@@ -208,7 +208,7 @@ final class RealSizeRun {
         }
 
         private void conclude(String at, String what, Ledger.Harm harm) throws IOException, InterruptedException {
-            await("all nodes to be heard", now -> now.silentMembers().isEmpty());
+            stage.await("all nodes to be heard", now -> now.silentMembers().isEmpty());
             checkHistories();
             Set<Ledger.Harm> harms = EnumSet.of(Ledger.Harm.LEAD, harm);
             clients.checkLosses(harms);
@@ -248,43 +248,10 @@ final class RealSizeRun {
             return bytes;
         }
 
-        @Override
-        public ClusterProcesses cluster() {
-            return cluster;
-        }
-
-        @Override
-        public Surroundings around() {
-            return around;
-        }
-
-        @Override
-        public Session operator() {
-            return operator;
-        }
-
-        @Override
-        public ClusterReport report() throws IOException {
-            String said = String.valueOf(operator.askLine("NODE REPORT"));
-            return ClusterReport.ask(() -> said);
-        }
-
-        @Override
-        public void pass(Duration length) throws InterruptedException {
+        private void pass(Duration length) throws InterruptedException {
             for (long left = length.toSeconds(); left > 0; left--) {
                 Thread.sleep(Duration.ofSeconds(1));
                 if (System.nanoTime() - checkedNanos > EPISODE.toNanos()) checkHistories();
-            }
-        }
-
-        @Override
-        public void await(String what, Predicate<ClusterReport> isSo) throws IOException, InterruptedException {
-            long began = System.nanoTime();
-            for (ClusterReport now = report(); !isSo.test(now); now = report()) {
-                if (System.nanoTime() - began > MOVES_WITHIN.toNanos())
-                    throw new IOException("waited " + MOVES_WITHIN.toMinutes() + " minutes for " + what + "; "
-                            + now.outOfPlace() + " partitions are out of place; alarms: " + now.alarms());
-                pass(Duration.ofSeconds(2));
             }
         }
     }

@@ -14,22 +14,10 @@ import java.util.stream.IntStream;
 
 /// The hosts and disks of a cluster's nodes: network namespaces and file systems of our own if that is allowed,
 /// otherwise this machine's, which cannot fail.
-final class Surroundings implements AutoCloseable {
-    private final int count;
-    private final Path folder;
-    private final Optional<Hosts> hosts;
-    private final List<MountedDisk> disks;
-    private final Optional<String> whyNot;
-
-    private Surroundings(
-            int count, Path folder, Optional<Hosts> hosts, List<MountedDisk> disks, Optional<String> whyNot) {
-        this.count = count;
-        this.folder = folder;
-        this.hosts = hosts;
-        this.disks = disks;
-        this.whyNot = whyNot;
-    }
-
+///
+/// @param whyNot the reason why power and network faults are not possible; empty if they are
+record Surroundings(int count, Path folder, Optional<Hosts> hosts, List<MountedDisk> disks, Optional<String> whyNot)
+        implements AutoCloseable {
     /// @param folder for the data, if there are no disks of our own
     static Surroundings open(int count, int diskMegabytes, Path folder) throws IOException {
         List<MountedDisk> disks = new ArrayList<>();
@@ -41,11 +29,6 @@ final class Surroundings implements AutoCloseable {
             return new Surroundings(
                     count, folder, Optional.empty(), List.of(), Optional.of(String.valueOf(refused.getMessage())));
         }
-    }
-
-    /// The reason why power and network faults are not possible; empty if they are.
-    Optional<String> whyNot() {
-        return whyNot;
     }
 
     /// The site of each node.
@@ -67,7 +50,7 @@ final class Surroundings implements AutoCloseable {
     }
 
     /// The network between the nodes.
-    Hosts hosts() {
+    Hosts network() {
         return hosts.orElseThrow();
     }
 

@@ -5,6 +5,7 @@ import io.quorate.cli.cluster.SystemCommand;
 import io.quorate.cli.status.ClusterReport;
 import io.quorate.cli.workload.Session;
 import io.quorate.server.client.RespClient;
+import io.quorate.server.process.WorkFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ enum Upheaval {
             ClusterProcesses cluster = stage.cluster();
             String former = stage.report().idOf(ClusterProcesses.name(node)).orElseThrow();
             cluster.kill(node);
-            wipe(cluster.data(node));
+            WorkFolder.delete(cluster.data(node));
             cluster.launch(node);
             cluster.awaitReady(node);
             stage.await("the end of the former " + ClusterProcesses.name(node), now -> !now.hasId(former));
@@ -44,7 +45,7 @@ enum Upheaval {
             SystemCommand.run(List.of("sh", "-c", "fallocate -l $0 \"$1\" || :", "" + free, filler.toString()));
             String alarm = "the disk of " + ClusterProcesses.name(node) + " is full";
             stage.await("the alarm", now -> now.alarms().stream().anyMatch(its -> its.startsWith(alarm)));
-            stage.pass(Duration.ofSeconds(40));
+            stage.waiting().pass(Duration.ofSeconds(40));
             Files.delete(filler);
         }
     },
@@ -67,7 +68,7 @@ enum Upheaval {
             var _ = stage.operator().askLine("NODE REMOVE " + name);
             stage.await("the removal of " + name, now -> !now.isMember(name));
             stage.cluster().kill(node);
-            wipe(stage.cluster().data(node));
+            WorkFolder.delete(stage.cluster().data(node));
         }
     },
     WEIGHT("gets another weight") {
@@ -77,29 +78,38 @@ enum Upheaval {
                 boolean isUsual = List.of("weight", "1").equals(client.call("CONFIG", "GET", "weight"));
                 client.call("CONFIG", "SET", "weight", isUsual ? "2" : "1");
             }
-            stage.pass(Duration.ofSeconds(2));
+            stage.waiting().pass(Duration.ofSeconds(2));
         }
     };
 
     private static final int ANSWER_MILLIS = 30_000;
+    private static final Duration MOVES_WITHIN = Duration.ofMinutes(20);
 
-    /// The run in which it takes place. Its waits go on checking the clients' replies.
-    interface Stage {
-        ClusterProcesses cluster();
+    /// Lets some time pass, and goes on checking the clients' replies meanwhile.
+    interface Waiting {
+        void pass(Duration time) throws InterruptedException;
+    }
 
-        Surroundings around();
-
-        Session operator();
-
-        ClusterReport report() throws IOException;
-
-        void pass(Duration time) throws IOException, InterruptedException;
+    /// The cluster in which it takes place.
+    record Stage(ClusterProcesses cluster, Surroundings around, Session operator, Waiting waiting) {
+        ClusterReport report() throws IOException {
+            String said = String.valueOf(operator.askLine("NODE REPORT"));
+            return ClusterReport.ask(() -> said);
+        }
 
         /// @throws IOException if it takes too long
-        void await(String what, Predicate<ClusterReport> isSo) throws IOException, InterruptedException;
+        void await(String what, Predicate<ClusterReport> isSo) throws IOException, InterruptedException {
+            long began = System.nanoTime();
+            for (ClusterReport now = report(); !isSo.test(now); now = report()) {
+                if (System.nanoTime() - began > MOVES_WITHIN.toNanos())
+                    throw new IOException("waited " + MOVES_WITHIN.toMinutes() + " minutes for " + what + "; "
+                            + now.outOfPlace() + " partitions are out of place; alarms: " + now.alarms());
+                waiting.pass(Duration.ofSeconds(2));
+            }
+        }
 
         /// Waits until a node is in some state, and no replica is out of its place.
-        default void awaitRest(String what, int node, Predicate<ClusterReport.Member> isSo)
+        void awaitRest(String what, int node, Predicate<ClusterReport.Member> isSo)
                 throws IOException, InterruptedException {
             String name = ClusterProcesses.name(node);
             await(
@@ -122,9 +132,5 @@ enum Upheaval {
 
     String of(int node) {
         return ClusterProcesses.name(node) + " " + text;
-    }
-
-    private static void wipe(Path data) throws IOException {
-        SystemCommand.run(List.of("rm", "-r", "--", data.toString()));
     }
 }

@@ -140,10 +140,11 @@ final class YearCommand extends ReportCommand {
                 + " besides its bytes, which move at " + Figure.bytes(rate / slowdown)
                 + " a second under load. Repair begins "
                 + (Double.isInfinite(repairSeconds) ? "never" : "after " + Figure.seconds(repairSeconds)) + ".");
-        double wipedBytes = hazards.stream()
-                        .filter(Hazard::wipes)
-                        .mapToDouble(hazard -> hazard.perMachine(fleet))
-                        .sum()
+        double wipes = hazards.stream()
+                .filter(Hazard::wipes)
+                .mapToDouble(hazard -> hazard.perMachine(fleet))
+                .sum();
+        double wipedBytes = wipes
                 * cluster.owners().stream()
                         .flatMap(table -> cluster.partsOf(table).stream())
                         .mapToDouble(part -> part.bytes() * part.replicas().size())
@@ -155,10 +156,6 @@ final class YearCommand extends ReportCommand {
         }
         if (cluster.tables().stream().anyMatch(table -> table.durability() == Durability.BUFFERED))
             report.say("With durability=buffered, a loss of power may also cost the last second of writes.");
-        double wipes = hazards.stream()
-                .filter(Hazard::wipes)
-                .mapToDouble(hazard -> hazard.perMachine(fleet))
-                .sum();
         report.put("wipes-per-node", Figure.number(wipes))
                 .say("In a year " + Figure.number(100 * wipes)
                         + " % of the nodes lose their data. The usual rate of disks is"
@@ -242,24 +239,12 @@ final class YearCommand extends ReportCommand {
         add(rows, table, "minutes down, a key", key.map(seconds -> seconds / Figure.MINUTE), Figure::number);
         add(rows, table, "nines of all keys at once", any.map(nines), Figure::number);
         add(rows, table, "minutes down, any key", any.map(seconds -> seconds / Figure.MINUTE), Figure::number);
-        add(
-                rows,
-                table,
-                "chance of losing acknowledged writes",
-                Estimate.chance(years.stream().filter(Year.Outcome::losesWrites).count(), years.size())
-                        .map(ofAll),
-                Figure::share);
-        add(
-                rows,
-                table,
-                "chance of losing a whole partition",
-                Estimate.chance(
-                                years.stream()
-                                        .filter(Year.Outcome::losesPartition)
-                                        .count(),
-                                years.size())
-                        .map(ofAll),
-                Figure::share);
+        Estimate writes =
+                Estimate.chance(years.stream().filter(Year.Outcome::losesWrites).count(), years.size());
+        Estimate partition = Estimate.chance(
+                years.stream().filter(Year.Outcome::losesPartition).count(), years.size());
+        add(rows, table, "chance of losing acknowledged writes", writes.map(ofAll), Figure::share);
+        add(rows, table, "chance of losing a whole partition", partition.map(ofAll), Figure::share);
     }
 
     private static void add(

@@ -166,7 +166,7 @@ record Scenario(
             for (var each : values.entrySet())
                 option = option.replace(
                         "{" + each.getKey().option() + "}", each.getKey().word(each.getValue()));
-            runs.put(option, play.apply(new Setup(seed, values, runs.size(), option)));
+            runs.put(option, play.apply(new Setup(seed, values, !runs.isEmpty(), option)));
         }
         String first = runs.firstEntry().getKey();
         List<String> wrong = runs.keySet().stream()

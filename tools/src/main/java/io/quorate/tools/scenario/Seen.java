@@ -5,12 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /// The figures that clients saw in one run.
-final class Seen {
-    private final SequencedMap<String, Figure> figures = new LinkedHashMap<>();
-    private final boolean isHarmed;
-
+record Seen(boolean isHarmed, SequencedMap<String, Figure> figures) {
     Seen(boolean isHarmed) {
-        this.isHarmed = isHarmed;
+        this(isHarmed, new LinkedHashMap<>());
     }
 
     Seen with(String name, Figure figure) {
@@ -20,13 +17,5 @@ final class Seen {
 
     Seen with(String name, long count) {
         return with(name, Figure.count(count));
-    }
-
-    boolean isHarmed() {
-        return isHarmed;
-    }
-
-    SequencedMap<String, Figure> figures() {
-        return figures;
     }
 }

@@ -5,15 +5,11 @@ import java.util.Objects;
 
 /// The choices for one run of a scenario.
 ///
-/// @param remedy the number of the run; 0 for the one without a remedy
+/// @param hasRemedy false for the first run
 /// @param option the words that set this run apart
-record Setup(long seed, Map<Knob, Long> knobs, int remedy, String option) {
+record Setup(long seed, Map<Knob, Long> knobs, boolean hasRemedy, String option) {
     long get(Knob knob) {
         return Objects.requireNonNull(knobs.get(knob));
-    }
-
-    boolean hasRemedy() {
-        return remedy > 0;
     }
 
     /// Three nodes with the table `t`.

@@ -3,6 +3,7 @@ package io.quorate.tools.verify;
 import io.quorate.cli.status.Access;
 import io.quorate.cli.status.ClientPort;
 import io.quorate.cli.status.ClusterReport;
+import io.quorate.cli.status.Connection;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -45,14 +46,7 @@ final class QuorateServers implements Servers {
 
     /// A paused node accepts connections, and would carry out their writes much later.
     private static RespClient answering(ClientPort node) throws IOException {
-        RespClient client = node.connect(ANSWER_MILLIS);
-        try {
-            client.ask("PING");
-            return client;
-        } catch (IOException silent) {
-            client.close();
-            throw silent;
-        }
+        return Connection.greeted(node.connect(ANSWER_MILLIS), "PING");
     }
 
     @Override
@@ -78,20 +72,14 @@ final class QuorateServers implements Servers {
         } catch (IOException refused) {
             notes.add("Convergence is checked in the table with leaders: " + refused.getMessage());
         }
-        createFeed(first).ifPresent(why -> notes.add("The change feed is not checked: " + why));
+        try {
+            create(first, table + "-feed", "changes=7d");
+            hasFeed = true;
+        } catch (IOException refused) {
+            notes.add("The change feed is not checked: " + refused.getMessage());
+        }
         notes.add("Nodes: " + nodes.stream().map(ClientPort::toString).collect(Collectors.joining(", ")) + ".");
         return notes;
-    }
-
-    /// @return the reason why there is no table with a feed
-    private Optional<String> createFeed(ClientPort node) {
-        try {
-            create(node, table + "-feed", "changes=7d");
-            hasFeed = true;
-            return Optional.empty();
-        } catch (IOException refused) {
-            return Optional.of(String.valueOf(refused.getMessage()));
-        }
     }
 
     @Override
