@@ -17,22 +17,17 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
 /// The subcommands of `ACL` that change no user.
-final class AclQuestions {
+record AclQuestions(Host host) {
     private static final int ENTRIES_BY_DEFAULT = 10;
     private static final int BITS_BY_DEFAULT = 256;
     private static final int BITS_MAX = 4_096;
     private static final int BITS_PER_DIGIT = 4;
 
-    private final Host host;
 
-    AclQuestions(Host host) {
-        this.host = host;
-    }
 
     private Accounts accounts(Execution execution) {
         return UserChanges.seenBy(execution, host.shard().rights().accounts());
@@ -129,17 +124,7 @@ final class AclQuestions {
 
     private static Reply describe(DenialLog.Entry entry, long nowMillis) {
         DenialLog.Event event = entry.event();
-        return new Reply.Pairs(List.of(
-                Reply.bulk("count"), Reply.integer(entry.count()),
-                Reply.bulk("reason"), Reply.bulk(event.reason()),
-                Reply.bulk("context"), Reply.bulk(event.context()),
-                Reply.bulk("object"), Reply.bulk(event.object()),
-                Reply.bulk("username"), Reply.bulk(event.user()),
-                Reply.bulk("age-seconds"), new Reply.Real((nowMillis - entry.lastMillis()) / 1_000.0),
-                Reply.bulk("client-info"), Reply.bulk(entry.client()),
-                Reply.bulk("entry-id"), Reply.integer(entry.id()),
-                Reply.bulk("timestamp-created"), Reply.integer(entry.firstMillis()),
-                Reply.bulk("timestamp-last-updated"), Reply.integer(entry.lastMillis())));
+        return new Fields().add("count", entry.count()).add("reason", event.reason()).add("context", event.context()).add("object", Reply.bulk(event.object())).add("username", event.user()).add("age-seconds", new Reply.Real((nowMillis - entry.lastMillis()) / 1_000.0)).add("client-info", entry.client()).add("entry-id", entry.id()).add("timestamp-created", entry.firstMillis()).add("timestamp-last-updated", entry.lastMillis()).reply();
     }
 
     private static void requireAtMostOneArgument(Execution execution) {

@@ -45,24 +45,20 @@ record ArgumentDocs(
     }
 
     private Reply reply() {
-        List<Reply> fields = new ArrayList<>();
-        add(fields, "name", Reply.bulk(name));
-        add(fields, "type", Reply.bulk(type));
-        if (range >= 0) add(fields, "key_spec_index", Reply.integer(range));
-        if (!token.isEmpty()) add(fields, "token", Reply.bulk(token));
+        var fields = new Fields();
+        fields.add("name", name);
+        fields.add("type", type);
+        if (range >= 0) fields.add("key_spec_index", range);
+        if (!token.isEmpty()) fields.add("token", token);
         List<Reply> flags = new ArrayList<>(3);
         if (isOptional) flags.add(new Reply.Simple("optional"));
         if (isMultiple) flags.add(new Reply.Simple("multiple"));
         if (isTokenRepeated) flags.add(new Reply.Simple("multiple_token"));
-        if (!flags.isEmpty()) add(fields, "flags", new Reply.Members(flags));
-        if (!parts.isEmpty()) add(fields, "arguments", reply(parts));
-        return new Reply.Pairs(fields);
+        if (!flags.isEmpty()) fields.add("flags", new Reply.Members(flags));
+        if (!parts.isEmpty()) fields.add("arguments", reply(parts));
+        return fields.reply();
     }
 
-    private static void add(List<Reply> fields, String name, Reply value) {
-        fields.add(Reply.bulk(name));
-        fields.add(value);
-    }
 
     private static ArgumentDocs word(String token) {
         return new ArgumentDocs(

@@ -16,11 +16,6 @@ final class Arguments {
         return new String(argument, StandardCharsets.UTF_8);
     }
 
-    /// True if an argument equals a word, ignoring case.
-    static boolean is(Execution execution, int place, String word) {
-        return execution.argument(place).length == word.length()
-                && text(execution, place).equalsIgnoreCase(word);
-    }
 
     /// @param error reply to the client if the argument is not a 64-bit number
     static long integer(Execution execution, int place, String error) {
@@ -31,6 +26,11 @@ final class Arguments {
         } catch (NumberFormatException _) {
             // Refused below.
         }
-        throw new Refusal(error);
-    }
+        throw new Refusal(error); }
+
+ /// A time-out in milliseconds, 0 or more.
+ static long timeout(Execution execution, int place) {
+ long millis = integer(execution, place, "ERR timeout is not an integer or out of range");
+ if (millis < 0) throw new Refusal("ERR timeout is negative");
+ return millis; }
 }

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /// `BACKUP`, which makes and lists backups.
-final class BackupCommand {
+record BackupCommand(Host host) {
     private static final String HELP = """
         BACKUP <place> [PARTIAL]
             Back up all data to a new folder on this node, or to s3://bucket/path.
@@ -42,11 +42,7 @@ final class BackupCommand {
     /// An address of any store, which must not become a folder with a colon in its name.
     private static final Pattern ADDRESS = Pattern.compile("(?s)[A-Za-z][A-Za-z0-9+.-]*:/.*");
 
-    private final Host host;
 
-    BackupCommand(Host host) {
-        this.host = host;
-    }
 
     Command command() {
         return Command.named("backup")

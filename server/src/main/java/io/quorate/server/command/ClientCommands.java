@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// `CLIENT`: names and options of a client's own connection, and the administration of all connections.
-final class ClientCommands {
+record ClientCommands(Host host) {
     /// `CLIENT LIST` joins the names of all clients.
     private static final int NAME_BYTES_MAX = 1_024;
 
@@ -90,11 +90,7 @@ final class ClientCommands {
             Stop the current client pause, resuming traffic.\
         """;
 
-    private final Host host;
 
-    ClientCommands(Host host) {
-        this.host = host;
-    }
 
     Command command() {
         var tracking = new TrackingCommands(host);
@@ -239,9 +235,9 @@ final class ClientCommands {
 
     private static Reply reply(Execution execution) {
         Reply mark;
-        if (Arguments.is(execution, 2, "ON")) mark = ReplySwitch.ON;
-        else if (Arguments.is(execution, 2, "OFF")) mark = ReplySwitch.OFF;
-        else if (Arguments.is(execution, 2, "SKIP")) mark = ReplySwitch.SKIP_NEXT;
+        if (execution.says(2, "ON")) mark = ReplySwitch.ON;
+        else if (execution.says(2, "OFF")) mark = ReplySwitch.OFF;
+        else if (execution.says(2, "SKIP")) mark = ReplySwitch.SKIP_NEXT;
         else throw new Refusal(Errors.SYNTAX);
         // Redis leaves elements out of the reply to EXEC, which then has fewer than it announces.
         if (!execution.isAlone()) throw new Refusal("ERR CLIENT REPLY is not allowed inside a transaction");
@@ -269,8 +265,8 @@ final class ClientCommands {
     }
 
     private static boolean onOrOff(Execution execution, int place) {
-        if (Arguments.is(execution, place, "ON")) return true;
-        if (Arguments.is(execution, place, "OFF")) return false;
+        if (execution.says(place, "ON")) return true;
+        if (execution.says(place, "OFF")) return false;
         throw new Refusal(Errors.SYNTAX);
     }
 
@@ -278,10 +274,10 @@ final class ClientCommands {
 
     private Reply list(Execution execution) {
         List<ClientConnection> found = new ArrayList<>();
-        if (execution.count() == 4 && Arguments.is(execution, 2, "TYPE")) {
+        if (execution.count() == 4 && execution.says(2, "TYPE")) {
             Predicate<ClientConnection> isWanted = ofType(execution, 3);
             host.clients().node().list().stream().filter(isWanted).forEach(found::add);
-        } else if (execution.count() > 3 && Arguments.is(execution, 2, "ID")) {
+        } else if (execution.count() > 3 && execution.says(2, "ID")) {
             for (int i = 3; i < execution.count(); i++) {
                 ClientConnection client =
                         host.clients().node().find(Arguments.integer(execution, i, "ERR Invalid client ID"));
@@ -314,7 +310,7 @@ final class ClientCommands {
     }
 
     /// Finds the clients of a type. Those with subscriptions are of type `pubsub`, all others `normal`.
-    private static Predicate<ClientConnection> ofType(Execution execution, int place) {
+    static Predicate<ClientConnection> ofType(Execution execution, int place) {
         return switch (Arguments.text(execution, place).toLowerCase(Locale.ROOT)) {
             case "normal" -> client -> !client.subscriber().isSubscribed();
             case "pubsub" -> client -> client.subscriber().isSubscribed();
@@ -335,7 +331,7 @@ final class ClientCommands {
             return kill(execution, self, List.of(found)) ? new Reply.Closing(Reply.OK) : Reply.OK;
         }
         var filter = ClientFilter.parse(
-                execution, 2, ClientCommands::ofType, host.users().accounts());
+                execution, host.users().accounts());
         Optional<Reply> elsewhere = filter.id().flatMap(id -> ClientNodes.passOn(host, execution, id));
         if (elsewhere.isPresent()) return elsewhere.get();
         List<ClientConnection> found = host.clients().node().list().stream()
@@ -384,14 +380,13 @@ final class ClientCommands {
     }
 
     private Reply pause(Execution execution) {
-        long millis = Arguments.integer(execution, 2, "ERR timeout is not an integer or out of range");
-        if (millis < 0) throw new Refusal("ERR timeout is negative");
+        long millis = Arguments.timeout(execution, 2);
         Pause.Scope scope = Pause.Scope.ALL;
         if (execution.count() > 4) throw new Refusal(Errors.SYNTAX);
         if (execution.count() == 4) {
-            if (Arguments.is(execution, 3, "WRITE")) {
+            if (execution.says(3, "WRITE")) {
                 scope = Pause.Scope.WRITE;
-            } else if (!Arguments.is(execution, 3, "ALL")) {
+            } else if (!execution.says(3, "ALL")) {
                 throw new Refusal("ERR CLIENT PAUSE mode must be WRITE or ALL");
             }
         }
@@ -412,8 +407,8 @@ final class ClientCommands {
 
     private Reply unblock(Execution execution, Totals all) {
         long id = Arguments.integer(execution, 2, Errors.NOT_AN_INTEGER);
-        boolean asError = execution.count() == 4 && Arguments.is(execution, 3, "ERROR");
-        boolean asTimeout = execution.count() == 3 || Arguments.is(execution, 3, "TIMEOUT");
+        boolean asError = execution.count() == 4 && execution.says(3, "ERROR");
+        boolean asTimeout = execution.count() == 3 || execution.says(3, "TIMEOUT");
         if (execution.count() > 4 || asError == asTimeout) {
             throw new Refusal("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
         }

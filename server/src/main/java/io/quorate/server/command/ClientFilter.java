@@ -15,11 +15,6 @@ import org.jspecify.annotations.Nullable;
 /// The filters of `CLIENT KILL`: a client matches if all of them match. Of two with the same name the last one counts,
 /// as in Redis.
 final class ClientFilter {
-    /// Parses a client type.
-    @FunctionalInterface
-    interface TypeReader {
-        Predicate<ClientConnection> read(Execution execution, int place);
-    }
 
     private final Map<String, Predicate<ClientConnection>> filters = new HashMap<>();
     private boolean skipsSelf = true;
@@ -27,18 +22,17 @@ final class ClientFilter {
 
     private ClientFilter() {}
 
-    /// @param from index of the first filter argument
-    /// @throws Refusal if they are not pairs of a filter name and a value
-    static ClientFilter parse(Execution execution, int from, TypeReader types, Accounts accounts) {
+    /// @throws Refusal if the arguments behind `KILL` are not pairs of a filter name and a value
+    static ClientFilter parse(Execution execution,  Accounts accounts) {
         var filter = new ClientFilter();
-        for (int i = from; i < execution.count(); i += 2) {
+        for (int i = 2; i < execution.count(); i += 2) {
             if (i + 1 == execution.count()) throw new Refusal(Errors.SYNTAX);
-            filter.add(execution, i, types, accounts);
+            filter.add(execution, i, accounts);
         }
         return filter;
     }
 
-    private void add(Execution execution, int place, TypeReader types, Accounts accounts) {
+    private void add(Execution execution, int place,  Accounts accounts) {
         String value = Arguments.text(execution, place + 1);
         String name = Arguments.text(execution, place).toUpperCase(Locale.ROOT);
         switch (name) {
@@ -51,7 +45,7 @@ final class ClientFilter {
             case "ADDR" -> filters.put(name, client -> client.state().address().equals(value));
             case "LADDR" ->
                 filters.put(name, client -> client.state().localAddress().equals(value));
-            case "TYPE" -> filters.put(name, types.read(execution, place + 1));
+            case "TYPE" -> filters.put(name, ClientCommands.ofType(execution, place + 1));
             case "USER" -> {
                 if (accounts.find(value).isEmpty()) {
                     throw new Refusal("ERR No such user '" + Errors.quoted(execution.argument(place + 1)) + "'");

@@ -15,17 +15,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// `CLOCKS`: the offsets of the nodes' wall clocks to each other.
-final class ClocksCommand {
+record ClocksCommand(Host host) {
     private static final NodeId ONLY = new NodeId(1);
 
     /// The name of a single node that was given none.
     private static final String UNNAMED = "this node";
 
-    private final Host host;
 
-    ClocksCommand(Host host) {
-        this.host = host;
-    }
 
     Command command() {
         return Command.named("clocks")

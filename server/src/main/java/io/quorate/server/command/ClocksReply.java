@@ -33,21 +33,7 @@ final class ClocksReply {
     }
 
     Reply reply() {
-        return new Reply.Pairs(List.of(
-                Reply.bulk("findings"),
-                Reply.array(findings().stream().map(Reply::bulk).toList()),
-                Reply.bulk("max-clock-skew-ms"),
-                Reply.integer(allowedMillis),
-                Reply.bulk("nodes"),
-                named(_ -> true),
-                Reply.bulk("probably-wrong"),
-                named(wrong::contains),
-                Reply.bulk("silent"),
-                named(table::isSilent),
-                Reply.bulk("older"),
-                Reply.EMPTY_ARRAY,
-                Reply.bulk("offsets"),
-                offsets()));
+        return new Fields().add("findings", Reply.array(findings().stream().map(Reply::bulk).toList())).add("max-clock-skew-ms", allowedMillis).add("nodes", named(_ -> true)).add("probably-wrong", named(wrong::contains)).add("silent", named(table::isSilent)).add("older", Reply.EMPTY_ARRAY).add("offsets", offsets()).reply();
     }
 
     private long allowedMicros() {
@@ -69,19 +55,7 @@ final class ClocksReply {
 
     private Reply offset(NodeId from, NodeId to, ClockReading reading) {
         Optional<ClockReading.Drift> drift = reading.drift();
-        return new Reply.Pairs(List.of(
-                Reply.bulk("from"),
-                Reply.bulk(names.apply(from)),
-                Reply.bulk("to"),
-                Reply.bulk(names.apply(to)),
-                Reply.bulk("offset-us"),
-                Reply.integer(reading.offsetMicros()),
-                Reply.bulk("error-us"),
-                Reply.integer(reading.errorMicros()),
-                Reply.bulk("drift-ppm"),
-                drift.map(its -> Reply.integer(its.ppm())).orElse(Reply.NULL),
-                Reply.bulk("drift-error-ppm"),
-                drift.map(its -> Reply.integer(its.errorPpm())).orElse(Reply.NULL)));
+        return new Fields().add("from", names.apply(from)).add("to", names.apply(to)).add("offset-us", reading.offsetMicros()).add("error-us", reading.errorMicros()).add("drift-ppm", drift.map(its -> Reply.integer(its.ppm())).orElse(Reply.NULL)).add("drift-error-ppm", drift.map(its -> Reply.integer(its.errorPpm())).orElse(Reply.NULL)).reply();
     }
 
     private List<String> findings() {

@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 /// Redis Cluster cannot express. So every node is reported as a master and none as a replica, and no client mistakes
 /// a leader for a replica. After `READONLY` a client wants to read from replicas: `CLUSTER SLOTS`, in which a node
 /// may have both roles, then lists them.
-final class ClusterCommands {
+record ClusterCommands(Host host) {
     private static final String HELP = """
         COUNTKEYSINSLOT <slot>
             Return the number of keys in <slot>; on the direct port 0 if another node leads it.
@@ -94,11 +94,7 @@ final class ClusterCommands {
     /// Subcommands whose reply from a node never changes.
     private static final List<String> SETTLED = List.of("keyslot", "myid");
 
-    private final Host host;
 
-    ClusterCommands(Host host) {
-        this.host = host;
-    }
 
     List<Command> commands() {
         Command.Declaration cluster = Command.named("cluster")
@@ -316,27 +312,14 @@ final class ClusterCommands {
                 slots.add(Reply.integer(run.last()));
             }
             String address = place.addresses().direct().host();
-            List<Reply> fields = new ArrayList<>(List.of(Reply.bulk("id"), Reply.bulk(place.id())));
+            Fields fields = new Fields().add("id", place.id());
             for (boolean isTls : new boolean[] {false, true}) {
                 place.addresses()
                         .forClusterClients(isTls)
-                        .ifPresent(direct -> fields.addAll(
-                                List.of(Reply.bulk(isTls ? "tls-port" : "port"), Reply.integer(direct.port()))));
+                        .ifPresent(direct -> fields.add(isTls ? "tls-port" : "port", direct.port()));
             }
-            fields.addAll(List.of(
-                    Reply.bulk("ip"),
-                    Reply.bulk(address),
-                    Reply.bulk("endpoint"),
-                    Reply.bulk(address),
-                    Reply.bulk("role"),
-                    Reply.bulk("master"),
-                    Reply.bulk("replication-offset"),
-                    Reply.ZERO,
-                    Reply.bulk("health"),
-                    Reply.bulk(topology.suspects(place) ? "fail" : "online")));
-            Reply node = new Reply.Pairs(fields);
-            all.add(new Reply.Pairs(
-                    List.of(Reply.bulk("slots"), Reply.array(slots), Reply.bulk("nodes"), Reply.array(List.of(node)))));
+            Reply node = fields.add("ip", address).add("endpoint", address).add("role", "master").add("replication-offset", 0).add("health", topology.suspects(place) ? "fail" : "online").reply();
+            all.add(new Fields().add("slots", Reply.array(slots)).add("nodes", Reply.array(List.of(node))).reply());
         }
         return Reply.array(all);
     }
@@ -381,19 +364,7 @@ final class ClusterCommands {
     }
 
     private static Reply link(String direction, Place place, Instant since, long waitingBytes) {
-        return new Reply.Pairs(List.of(
-                Reply.bulk("direction"),
-                Reply.bulk(direction),
-                Reply.bulk("node"),
-                Reply.bulk(place.id()),
-                Reply.bulk("create-time"),
-                Reply.integer(since.toEpochMilli()),
-                Reply.bulk("events"),
-                Reply.bulk(direction.equals("to") ? "w" : "r"),
-                Reply.bulk("send-buffer-allocated"),
-                Reply.integer(waitingBytes),
-                Reply.bulk("send-buffer-used"),
-                Reply.integer(waitingBytes)));
+        return new Fields().add("direction", direction).add("node", place.id()).add("create-time", since.toEpochMilli()).add("events", direction.equals("to") ? "w" : "r").add("send-buffer-allocated", waitingBytes).add("send-buffer-used", waitingBytes).reply();
     }
 
     private static int slotCount(Stream<Run> runs) {

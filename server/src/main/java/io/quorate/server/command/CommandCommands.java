@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// `COMMAND`: lists and describes the commands, from their declarations.
-final class CommandCommands {
+record CommandCommands(Host host) {
     private static final String HELP = """
         (no subcommand)
             Return details about all Redis commands.
@@ -44,11 +44,7 @@ final class CommandCommands {
             Return the keys and the access flags from a full Redis command.\
         """;
 
-    private final Host host;
 
-    CommandCommands(Host host) {
-        this.host = host;
-    }
 
     Command command() {
         return Command.named("command")
@@ -111,8 +107,8 @@ final class CommandCommands {
 
     private Reply info(Execution execution) {
         if (execution.count() == 2) {
-            return Reply.array(all().stream().map(CommandEntry::info).toList());
-        }
+ return Reply.array(all().stream().map(CommandEntry::info).toList());
+}
         List<Reply> replies = new ArrayList<>();
         for (int i = 2; i < execution.count(); i++) {
             Command command = find(execution.argument(i));
@@ -162,7 +158,7 @@ final class CommandCommands {
 
     private static Predicate<Command> filter(Execution execution) {
         if (execution.count() == 2) return _ -> true;
-        if (execution.count() != 5 || !Arguments.is(execution, 2, "FILTERBY")) throw new Refusal(Errors.SYNTAX);
+        if (execution.count() != 5 || !execution.says(2, "FILTERBY")) throw new Refusal(Errors.SYNTAX);
         String value = Arguments.text(execution, 4).toLowerCase(Locale.ROOT);
         return switch (Arguments.text(execution, 3).toUpperCase(Locale.ROOT)) {
             case "MODULE" -> _ -> false; // there are no modules

@@ -49,63 +49,43 @@ final class CommandEntry {
     }
 
     private static Reply keySpecification(KeyRange range) {
-        List<Reply> parts = new ArrayList<>();
-        if (!range.notes().isEmpty()) add(parts, "notes", Reply.bulk(range.notes()));
-        add(parts, "flags", uses(range.uses()));
+        var parts = new Fields();
+        if (!range.notes().isEmpty()) parts.add("notes", range.notes());
+        parts.add("flags", uses(range.uses()));
         switch (range.search()) {
-            case KeyRange.Search.Regular _ -> addRegular(range, parts);
+            case KeyRange.Search.Regular _ -> {
+ parts.add("begin_search", atIndex(range.first()));
+ // The last key's position is relative to the first one, unless it counts from the end.
+ long last = range.last() < 0 ? range.last() : range.last() - range.first();
+ parts.add("find_keys", inRange(last, range.step(), 0));
+}
             case KeyRange.Search.Counted(int countPlace) -> {
-                addBegin(countPlace, parts);
-                List<Reply> count = List.of(
-                        Reply.bulk("keynumidx"),
-                        Reply.ZERO,
-                        Reply.bulk("firstkey"),
-                        Reply.integer(range.first() - countPlace),
-                        Reply.bulk("keystep"),
-                        Reply.integer(range.step()));
-                add(parts, "find_keys", typed("keynum", count));
+                parts.add("begin_search", atIndex(countPlace));
+ Fields count = new Fields().add("keynumidx", 0).add("firstkey", range.first() - countPlace).add("keystep", range.step());
+                parts.add("find_keys", typed("keynum", count));
             }
             case KeyRange.Search.Keyword(String word, int from, int part) -> {
-                List<Reply> where =
-                        List.of(Reply.bulk("keyword"), Reply.bulk(word), Reply.bulk("startfrom"), Reply.integer(from));
-                add(parts, "begin_search", typed("keyword", where));
-                List<Reply> found = List.of(
-                        Reply.bulk("lastkey"), Reply.integer(part == 0 ? 0 : -1),
-                        Reply.bulk("keystep"), Reply.ONE,
-                        Reply.bulk("limit"), Reply.integer(part));
-                add(parts, "find_keys", typed("range", found));
+                Fields where = new Fields().add("keyword", word).add("startfrom", from);
+                parts.add("begin_search", typed("keyword", where));
+                parts.add("find_keys", inRange(part == 0 ? 0 : -1, 1, part));
             }
             case KeyRange.Search.Behind _, KeyRange.Search.Formed _ -> {
-                add(parts, "begin_search", typed("unknown", List.of()));
-                add(parts, "find_keys", typed("unknown", List.of()));
+                parts.add("begin_search", typed("unknown", new Fields()));
+                parts.add("find_keys", typed("unknown", new Fields()));
             }
         }
-        return new Reply.Pairs(parts);
+        return parts.reply();
     }
 
-    private static void addBegin(int place, List<Reply> parts) {
-        add(parts, "begin_search", typed("index", List.of(Reply.bulk("index"), Reply.integer(place))));
-    }
+    private static Reply atIndex(int place) {
+ return typed("index", new Fields().add("index", place)); }
 
-    private static void addRegular(KeyRange range, List<Reply> parts) {
-        addBegin(range.first(), parts);
-        // The last key's position is relative to the first one, unless it counts from the end.
-        long last = range.last() < 0 ? range.last() : range.last() - range.first();
-        add(
-                parts,
-                "find_keys",
-                typed(
-                        "range",
-                        List.of(
-                                Reply.bulk("lastkey"), Reply.integer(last),
-                                Reply.bulk("keystep"), Reply.integer(range.step()),
-                                Reply.bulk("limit"), Reply.ZERO)));
-    }
+ private static Reply inRange(long last, int step, int limit) {
+ return typed("range", new Fields().add("lastkey", last).add("keystep", step).add("limit", limit)); }
 
-    private static Reply typed(String type, List<Reply> specification) {
-        return new Reply.Pairs(
-                List.of(Reply.bulk("type"), Reply.bulk(type), Reply.bulk("spec"), new Reply.Pairs(specification)));
-    }
+
+    private static Reply typed(String type, Fields specification) {
+ return new Fields().add("type", type).add("spec", specification.reply()).reply(); }
 
     /// The ways in which a command uses its keys, as a set of words.
     static Reply uses(Set<KeyRange.Use> uses) {
@@ -115,22 +95,22 @@ final class CommandEntry {
     /// A command's name, followed by its documentation.
     static List<Reply> docs(Command command) {
         CommandDocs docs = command.docs();
-        List<Reply> parts = new ArrayList<>();
-        add(parts, "summary", Reply.bulk(docs.summary()));
-        add(parts, "since", Reply.bulk(docs.since()));
-        add(parts, "group", Reply.bulk(docs.group()));
-        add(parts, "complexity", Reply.bulk(docs.complexity()));
+        var parts = new Fields();
+        parts.add("summary", docs.summary());
+        parts.add("since", docs.since());
+        parts.add("group", docs.group());
+        parts.add("complexity", docs.complexity());
         docs.deprecation().ifPresent(deprecation -> {
-            add(parts, "doc_flags", words(List.of("deprecated")));
-            add(parts, "deprecated_since", Reply.bulk(deprecation.since()));
-            add(parts, "replaced_by", Reply.bulk(deprecation.replacedBy()));
+            parts.add("doc_flags", words(List.of("deprecated")));
+            parts.add("deprecated_since", deprecation.since());
+            parts.add("replaced_by", deprecation.replacedBy());
         });
         List<ArgumentDocs> arguments = ArgumentDocs.parse(docs.syntax());
-        if (!arguments.isEmpty()) add(parts, "arguments", ArgumentDocs.reply(arguments));
+        if (!arguments.isEmpty()) parts.add("arguments", ArgumentDocs.reply(arguments));
         List<Reply> subcommands = new ArrayList<>();
         for (Command sub : listed(command.subcommands())) subcommands.addAll(docs(sub));
-        if (!subcommands.isEmpty()) add(parts, "subcommands", new Reply.Pairs(subcommands));
-        return List.of(Reply.bulk(command.name()), new Reply.Pairs(parts));
+        if (!subcommands.isEmpty()) parts.add("subcommands", new Reply.Pairs(subcommands));
+        return List.of(Reply.bulk(command.name()), parts.reply());
     }
 
     /// The commands that are shown to clients.
@@ -144,8 +124,4 @@ final class CommandEntry {
         return new Reply.Members(replies);
     }
 
-    private static void add(List<Reply> parts, String name, Reply value) {
-        parts.add(Reply.bulk(name));
-        parts.add(value);
-    }
 }

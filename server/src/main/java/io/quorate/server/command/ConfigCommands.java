@@ -42,7 +42,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /// `CONFIG`: the node's settings, under Quorate's names and under the names that Redis clients ask for.
-final class ConfigCommands {
+record ConfigCommands(Host host) {
     private static final String HELP = """
         GET <pattern>
             Return parameters matching the glob-like <pattern> and their values.
@@ -54,11 +54,7 @@ final class ConfigCommands {
             Rewrite the configuration file with the current configuration.\
         """;
 
-    private final Host host;
 
-    ConfigCommands(Host host) {
-        this.host = host;
-    }
 
     Command command() {
         return Command.named("config")

@@ -8,6 +8,7 @@ import static io.quorate.core.command.Command.Flag.NO_AUTH;
 import static io.quorate.core.command.Command.Flag.STALE;
 import static io.quorate.core.command.Command.Flag.UNQUEUED;
 
+import io.quorate.core.acl.Account;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.Errors;
@@ -16,22 +17,24 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.Secrets;
 import io.quorate.core.identity.User;
+import io.quorate.server.guard.Audit;
+import io.quorate.server.guard.Guard;
+import io.quorate.server.guard.Origin;
+import io.quorate.server.log.NodeLog;
 import io.quorate.server.net.ClientConnection;
 import io.quorate.server.resp.ReplyEncoder;
 import java.util.List;
 
 /// `HELLO AUTH PING ECHO QUIT RESET`: the protocol and the state of a connection.
-final class ConnectionCommands {
+record ConnectionCommands(Host host) {
     /// The version of Redis whose commands and error texts Quorate implements. Clients choose their features by it.
     static final String REDIS_VERSION = "7.4.0";
 
+    static final String WRONG_PASSWORD = "WRONGPASS invalid username-password pair or user is disabled.";
+
     private static final int PROTOCOL_MAX = 3;
 
-    private final Host host;
 
-    ConnectionCommands(Host host) {
-        this.host = host;
-    }
 
     List<Command> commands() {
         return List.of(
@@ -101,12 +104,12 @@ final class ConnectionCommands {
         boolean hasLogin = false;
         for (int i = 2; i < execution.count(); ) {
             int left = execution.count() - i;
-            if (Arguments.is(execution, i, "AUTH") && left >= 3) {
+            if (execution.says(i, "AUTH") && left >= 3) {
                 String name = Arguments.text(execution, i + 1);
                 proven = logIn(execution, name, i + 2);
                 hasLogin = true;
                 i += 3;
-            } else if (Arguments.is(execution, i, "SETNAME") && left >= 2) {
+            } else if (execution.says(i, "SETNAME") && left >= 2) {
                 String name = ClientCommands.name(execution, i + 1);
                 execution.effect(() -> client.state().name(name));
                 i += 2;
@@ -158,16 +161,25 @@ final class ConnectionCommands {
     /// Checks a password, and notes a wrong one for `ACL LOG`.
     ///
     /// @param place index of the password among the arguments
+    /// @throws Refusal `WRONGPASS` if the login is wrong or the user is off; another error for a limit
     private User logIn(Execution execution, String name, int place) {
-        ClientConnection client = ClientConnection.of(execution.caller());
-        try {
-            return Password.check(host, name, execution.argument(place), client);
-        } catch (Refusal refused) {
-            boolean isWrong = Password.WRONG.equals(refused.getMessage());
-            if (isWrong) host.denials().refusedLogin(client, name, Arguments.text(execution, 0));
-            throw refused;
-        }
-    }
+ ClientConnection client = ClientConnection.of(execution.caller());
+ Guard guard = host.facts().guard();
+ Origin origin = client.state().origin();
+ Guard.Verdict verdict = guard.check(host.users().accounts(), origin, Audit.Via.CLIENT, name, execution.argument(place));
+ if (verdict instanceof Guard.Verdict.TooEarly early) throw new Refusal(early.error());
+ if (verdict instanceof Guard.Verdict.Accepted(Account account)) {
+ String full = account.user().equals(client.user()) ? null : host.clients().entrance().userRefusal(origin, account.user());
+ if (full != null) throw new Refusal(full);
+ guard.audit().login(origin, Audit.Via.CLIENT, name);
+ return account.user();
+ }
+ if (host.clients().mayLogMisuse()) {
+ NodeLog.warn("client.wrong-password", "id", client.id(), "address", origin.address());
+ }
+ host.denials().refusedLogin(client, name, Arguments.text(execution, 0));
+ throw new Refusal(WRONG_PASSWORD);
+ }
 
     private static Reply ping(Execution execution) {
         if (execution.count() <= 2 && ClientConnection.isOnlySubscriber(execution.caller())) {

@@ -12,18 +12,9 @@ import io.quorate.server.stats.DenialLog;
 import java.nio.charset.StandardCharsets;
 
 /// Records the commands and logins that this node refuses.
-public final class Denials implements Authorizer.Listener {
-    private final Host host;
-    private final DenialLog log;
+public record Denials(Host host, DenialLog log) implements Authorizer.Listener {
 
-    public Denials(Host host, DenialLog log) {
-        this.log = log;
-        this.host = host;
-    }
 
-    DenialLog log() {
-        return log;
-    }
 
     @Override
     public void denied(Connection connection, Denial denial, Denial.Context context) {

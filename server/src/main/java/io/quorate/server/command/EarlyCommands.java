@@ -15,7 +15,6 @@ import io.quorate.server.guard.Guard;
 import io.quorate.server.net.EarlyClient;
 import io.quorate.server.resp.ReplyEncoder;
 import io.quorate.server.users.Users;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -154,7 +153,7 @@ public final class EarlyCommands implements EarlyClient.Service {
 
     /// @param count the number of words, of which the last two are an attribute and its value
     private static Reply note(EarlyClient client, byte[][] request, int count) {
-        boolean isTaken = request.length == count && client.set(word(request, count - 2), text(request[count - 1]));
+        boolean isTaken = request.length == count && client.set(word(request, count - 2), Arguments.text(request[count - 1]));
         return isTaken ? Reply.OK : Reply.error(Errors.SYNTAX);
     }
 
@@ -174,7 +173,7 @@ public final class EarlyCommands implements EarlyClient.Service {
 
     private Reply auth(EarlyClient client, byte[][] request) {
         if (request.length < 2 || request.length > 3) return Reply.error(Errors.wrongArity("auth"));
-        String user = request.length == 3 ? text(request[1]) : "default";
+        String user = request.length == 3 ? Arguments.text(request[1]) : "default";
         return authenticate(client, user, request[request.length - 1]);
     }
 
@@ -182,7 +181,7 @@ public final class EarlyCommands implements EarlyClient.Service {
     private Reply authenticate(EarlyClient client, String user, byte[] password) {
         Guard guard = facts.guard();
         return switch (guard.check(users.accounts(), client.origin(), Audit.Via.CLIENT, user, password)) {
-            case Guard.Verdict.Wrong _ -> Reply.error(Password.WRONG);
+            case Guard.Verdict.Wrong _ -> Reply.error(ConnectionCommands.WRONG_PASSWORD);
             case Guard.Verdict.TooEarly early -> Reply.error(early.error());
             case Guard.Verdict.Accepted(Account account) -> {
                 client.authenticate(account.user(), password);
@@ -193,17 +192,17 @@ public final class EarlyCommands implements EarlyClient.Service {
     }
 
     private Reply hello(EarlyClient client, byte[][] request) {
-        String version = request.length > 1 ? text(request[1]) : Integer.toString(client.protocol());
+        String version = request.length > 1 ? Arguments.text(request[1]) : Integer.toString(client.protocol());
         if (!version.equals("2") && !version.equals("3")) return Reply.error("NOPROTO unsupported protocol version");
         boolean hasLogin = false;
         for (int i = 2; i < request.length; ) {
             if (word(request, i).equals("AUTH") && i + 2 < request.length) {
-                if (authenticate(client, text(request[i + 1]), request[i + 2]) instanceof Reply.Error error)
+                if (authenticate(client, Arguments.text(request[i + 1]), request[i + 2]) instanceof Reply.Error error)
                     return error;
                 hasLogin = true;
                 i += 3;
             } else if (word(request, i).equals("SETNAME") && i + 1 < request.length) {
-                if (!client.set("SETNAME", text(request[i + 1]))) return Reply.error(Errors.SYNTAX);
+                if (!client.set("SETNAME", Arguments.text(request[i + 1]))) return Reply.error(Errors.SYNTAX);
                 i += 2;
             } else {
                 return Reply.error(ConnectionCommands.wrongOption(request[i], hasLogin));
@@ -238,10 +237,7 @@ public final class EarlyCommands implements EarlyClient.Service {
     }
 
     private static String word(byte[][] request, int place) {
-        return text(request[place]).toUpperCase(Locale.ROOT);
+        return Arguments.text(request[place]).toUpperCase(Locale.ROOT);
     }
 
-    private static String text(byte[] bytes) {
-        return new String(bytes, StandardCharsets.UTF_8);
-    }
 }

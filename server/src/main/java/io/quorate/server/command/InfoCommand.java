@@ -13,12 +13,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /// `INFO`: facts about the node, in sections of `name:value` lines, for clients, exporters and people.
-final class InfoCommand {
-    private final Host host;
+record InfoCommand(Host host) {
 
-    InfoCommand(Host host) {
-        this.host = host;
-    }
 
     Command command() {
         return Command.named("info")

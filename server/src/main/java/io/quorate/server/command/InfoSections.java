@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /// The sections of `INFO`. Redis fields that have no meaning here, but that clients or exporters read, are 0.
-final class InfoSections {
+record InfoSections(Host host, Totals all) {
     /// The sections in the order of printing.
     enum Section {
         SERVER,
@@ -46,13 +46,7 @@ final class InfoSections {
 
     private static final double[] PERCENTILES = {50, 99, 99.9};
 
-    private final Host host;
-    private final Totals all;
 
-    InfoSections(Host host, Totals all) {
-        this.host = host;
-        this.all = all;
-    }
 
     /// A section with its heading; every line has a line end.
     ///
@@ -155,7 +149,7 @@ final class InfoSections {
                         its.shard().log().appendedLsn() - its.checkpoints().flushedLsn()));
         lines.add("rdb_bgsave_in_progress", all.max(its -> its.checkpoints().isRunning() ? 1 : 0));
         lines.add("rdb_last_save_time", StoreCheckpoints.lastSaveSeconds(all));
-        lines.add("rdb_last_bgsave_status", checkpoints.lastResult().name().toLowerCase(Locale.ROOT));
+        lines.add("rdb_last_bgsave_status", checkpoints.hasFailed() ? "err" : "ok");
         lines.add("rdb_last_bgsave_time_sec", durationSeconds);
         lines.add("rdb_current_bgsave_time_sec", -1);
         lines.add("rdb_saves", checkpoints.doneCount());
@@ -281,9 +275,10 @@ final class InfoSections {
         }
     }
 
+    /// The keys that a port reports.
+    ///
     /// The plain port counts all keys of a cluster. The direct port counts those that this node leads, because its
     /// clients add up the nodes.
-    /// The keys that a port reports.
     KeyCounts keyCounts(Mode mode) {
         return host.wholeCluster()
                 .filter(_ -> mode != Mode.CLUSTER)

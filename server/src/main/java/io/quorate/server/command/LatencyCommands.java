@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /// `LATENCY`: long events of the node, and the run times of commands.
-final class LatencyCommands {
+record LatencyCommands(Host host) {
     private static final String HELP = """
         DOCTOR
             Return figures of all events, and advice.
@@ -40,11 +40,7 @@ final class LatencyCommands {
             If no commands are specified then all histograms are replied.\
         """;
 
-    private final Host host;
 
-    LatencyCommands(Host host) {
-        this.host = host;
-    }
 
     Command command() {
         return Command.named("latency")
@@ -162,10 +158,6 @@ final class LatencyCommands {
             buckets.add(Reply.integer(LatencyBuckets.upperMicros(bucket)));
             buckets.add(Reply.integer(seen));
         }
-        return new Reply.Pairs(List.of(
-                Reply.bulk("calls"),
-                Reply.integer(latency.count()),
-                Reply.bulk("histogram_usec"),
-                new Reply.Pairs(buckets)));
+        return new Fields().add("calls", latency.count()).add("histogram_usec", new Reply.Pairs(buckets)).reply();
     }
 }

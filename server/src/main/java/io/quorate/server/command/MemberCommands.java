@@ -16,15 +16,11 @@ import java.util.Optional;
 
 /// `NODE`: lists, adds, maintains, replaces and removes the nodes of the cluster, rewinds their time, and ends an
 /// upgrade.
-final class MemberCommands {
+record MemberCommands(Host host) {
     private static final String ALONE =
             "ERR this node does not belong to a cluster: start it with --join, see docs/operate/operations.md";
 
-    private final Host host;
 
-    MemberCommands(Host host) {
-        this.host = host;
-    }
 
     /// The container and its subcommands.
     Command command() {

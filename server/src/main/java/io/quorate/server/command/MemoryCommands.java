@@ -16,13 +16,11 @@ import io.quorate.core.shard.partition.KeyCounts;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.RowKey;
 import io.quorate.server.net.Clients;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /// `MEMORY USAGE`, with which `redis-cli --memkeys` finds the largest keys, and `MEMORY STATS`.
-final class MemoryCommands {
+record MemoryCommands(Host host) {
     private static final String HELP = """
         STATS
             Return the figures of INFO memory, and the number of keys.
@@ -30,9 +28,8 @@ final class MemoryCommands {
             Return the bytes that <key> and its value take in the store.\
         """;
 
-    private MemoryCommands() {}
 
-    static Command command(Host host) {
+    Command command() {
         return Command.named("memory")
                 .arity(-2)
                 .group("server")
@@ -45,7 +42,7 @@ final class MemoryCommands {
                         .group("server")
                         .since("4.0.0")
                         .summary("Returns the figures of `INFO memory`, and the number of keys.")
-                        .does(execution -> stats(host, execution)))
+                        .does(this::stats))
                 .subcommand(Command.named("memory|usage")
                         .arity(-3)
                         .flags(READONLY)
@@ -64,7 +61,7 @@ final class MemoryCommands {
 
     /// The size of a key. Its head row has the size of its other rows, so `SAMPLES` is not needed and ignored.
     private static Reply usage(Execution execution) {
-        boolean hasSamples = execution.count() == 5 && Arguments.is(execution, 3, "SAMPLES");
+        boolean hasSamples = execution.count() == 5 && execution.says(3, "SAMPLES");
         if (execution.count() != 3 && !hasSamples) throw new Refusal(Errors.SYNTAX);
         if (hasSamples && Arguments.integer(execution, 4, Errors.NOT_AN_INTEGER) < 0) throw new Refusal(Errors.SYNTAX);
         Head head = execution.transaction().head(execution.key(2));
@@ -74,34 +71,33 @@ final class MemoryCommands {
         return Reply.integer(execution.key(2).head().bytes().length + head.row().length + elsewhere);
     }
 
-    private static Reply stats(Host host, Execution execution) {
+    private Reply stats(Execution execution) {
         Mode mode = Mode.of(host, execution.caller());
-        return host.inHalt(all -> stats(host, all, mode));
+        return host.inHalt(all -> stats(all, mode));
     }
 
     /// The fields of Redis, except those of its allocator and hash tables. Structures that a node lacks have 0 bytes.
-    private static Reply stats(Host host, Totals all, Mode mode) {
+    private Reply stats(Totals all, Mode mode) {
         MemoryUse use = MemoryUse.of(host, all);
         KeyCounts counts = new InfoSections(host, all).keyCounts(mode);
         long keyCount = IntStream.range(0, RowKey.DATABASES_MAX)
                 .mapToLong(counts::keysIn)
                 .sum();
-        List<Reply> fields = new ArrayList<>();
-        BiConsumer<String, Reply> add = (name, value) -> fields.addAll(List.of(Reply.bulk(name), value));
-        add.accept("peak.allocated", Reply.integer(use.peakBytes()));
-        add.accept("total.allocated", Reply.integer(use.usedBytes()));
+        var fields = new Fields();
+        fields.add("peak.allocated", use.peakBytes());
+        fields.add("total.allocated", use.usedBytes());
         for (String name : List.of("startup.allocated", "replication.backlog", "clients.slaves", "aof.buffer"))
-            add.accept(name, Reply.ZERO);
-        add.accept("clients.normal", Reply.integer(all.ofClients(Clients::heldBytes)));
-        add.accept("overhead.total", Reply.integer(use.usedBytes() - use.datasetBytes()));
-        add.accept("keys.count", Reply.integer(keyCount));
-        add.accept("keys.bytes-per-key", Reply.integer(keyCount == 0 ? 0 : use.usedBytes() / keyCount));
-        add.accept("dataset.bytes", Reply.integer(use.datasetBytes()));
-        add.accept("dataset.percentage", percentage(use.datasetBytes(), use.usedBytes()));
-        add.accept("peak.percentage", percentage(use.usedBytes(), use.peakBytes()));
-        add.accept("fragmentation", new Reply.Real(use.fragmentation()));
-        add.accept("fragmentation.bytes", Reply.integer(use.residentBytes() - use.processBytes()));
-        return new Reply.Pairs(fields);
+            fields.add(name, 0);
+        fields.add("clients.normal", all.ofClients(Clients::heldBytes));
+        fields.add("overhead.total", use.usedBytes() - use.datasetBytes());
+        fields.add("keys.count", keyCount);
+        fields.add("keys.bytes-per-key", keyCount == 0 ? 0 : use.usedBytes() / keyCount);
+        fields.add("dataset.bytes", use.datasetBytes());
+        fields.add("dataset.percentage", percentage(use.datasetBytes(), use.usedBytes()));
+        fields.add("peak.percentage", percentage(use.usedBytes(), use.peakBytes()));
+        fields.add("fragmentation", new Reply.Real(use.fragmentation()));
+        fields.add("fragmentation.bytes", use.residentBytes() - use.processBytes());
+        return fields.reply();
     }
 
     private static Reply percentage(long part, long whole) {

@@ -13,12 +13,8 @@ import io.quorate.core.command.Reply;
 import io.quorate.server.net.ClientConnection;
 
 /// `MONITOR`: shows a client the requests of all clients of its node, until `RESET` or the end of the connection.
-final class MonitorCommand {
-    private final Host host;
+record MonitorCommand(Host host) {
 
-    MonitorCommand(Host host) {
-        this.host = host;
-    }
 
     Command command() {
         return Command.named("monitor")

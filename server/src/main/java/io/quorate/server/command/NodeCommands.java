@@ -22,7 +22,7 @@ public final class NodeCommands {
         all.add(new MonitorCommand(host).command());
         all.add(new SlowLogCommands(host).command());
         all.add(new LatencyCommands(host).command());
-        all.add(MemoryCommands.command(host));
+        all.add(new MemoryCommands(host).command());
         all.add(new CommandCommands(host).command());
         all.addAll(new ClusterCommands(host).commands());
         all.add(new SentinelCommands(host).command());

@@ -26,7 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// `SUBSCRIBE`, `PUBLISH` and their families, and `PUBSUB`.
-final class PublishCommands {
+record PublishCommands(Host host) {
     private static final String GROUP = "pubsub";
     private static final byte[] ALL = {'*'};
 
@@ -44,11 +44,7 @@ final class PublishCommands {
             Return the number of subscribers for the specified shard level channel(s)\
         """;
 
-    private final Host host;
 
-    PublishCommands(Host host) {
-        this.host = host;
-    }
 
     private Exchange exchange() {
         return host.clients().exchange();

@@ -14,10 +14,8 @@ import io.quorate.core.shard.request.Connection;
 import io.quorate.server.config.Keys;
 import io.quorate.server.config.Ports;
 import io.quorate.server.net.ClientConnection;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// `SENTINEL`: what client libraries ask a Sentinel. Each node is a Sentinel, and none a replica.
 record SentinelCommands(Host host) {
@@ -164,16 +162,7 @@ record SentinelCommands(Host host) {
 
     private Reply master(Execution execution, String name) {
         int otherCount = others(execution).size();
-        return state(
-                name,
-                master(execution),
-                "master",
-                "num-slaves",
-                0,
-                "num-other-sentinels",
-                otherCount,
-                "quorum",
-                (otherCount + 1) / 2 + 1);
+        return state(name, master(execution), "master").add("num-slaves", "0").add("num-other-sentinels", Integer.toString(otherCount)).add("quorum", Integer.toString((otherCount + 1) / 2 + 1)).reply();
     }
 
     private boolean isOnOwnPort(Execution execution) {
@@ -184,28 +173,11 @@ record SentinelCommands(Host host) {
     private Reply sentinels(Execution execution) {
         if (isOnOwnPort(execution)) return Reply.EMPTY_ARRAY;
         return Reply.array(others(execution).stream()
-                .map(other -> state(other.id(), other, "sentinel"))
-                .toList());
+                .map(other -> state(other.id(), other, "sentinel").reply()).toList());
     }
 
-    private static Reply state(String name, Server server, String role, Object... more) {
-        String flags = server.isDown() ? "s_down," + role + ",disconnected" : role;
-        Stream<Object> usual = Stream.of(
-                "name",
-                name,
-                "ip",
-                server.address().host(),
-                "port",
-                server.address().port(),
-                "runid",
-                server.id(),
-                "flags",
-                flags,
-                "role-reported",
-                role);
-        return new Reply.Pairs(Stream.concat(usual, Stream.of(more))
-                .map(word -> Reply.bulk(word.toString().getBytes(StandardCharsets.UTF_8)))
-                .toList());
+    private static Fields state(String name, Server server, String role) {
+ return new Fields().add("name", name).add("ip", server.address().host()).add("port", Integer.toString(server.address().port())).add("runid", server.id()).add("flags", server.isDown() ? "s_down," + role + ",disconnected" : role).add("role-reported", role);
     }
 
     private Reply checkQuorum(Execution execution) {

@@ -31,12 +31,8 @@ import java.util.List;
 import java.util.Locale;
 
 /// `TIME ROLE LASTSAVE SAVE BGSAVE WAIT WAITAOF MODULE SHUTDOWN`.
-final class ServerCommands {
-    private final Host host;
+record ServerCommands(Host host) {
 
-    ServerCommands(Host host) {
-        this.host = host;
-    }
 
     List<Command> commands() {
         return List.of(
@@ -153,7 +149,7 @@ final class ServerCommands {
     }
 
     private Reply saveInBackground(Execution execution) {
-        boolean isScheduled = execution.count() == 2 && Arguments.is(execution, 1, "SCHEDULE");
+        boolean isScheduled = execution.count() == 2 && execution.says(1, "SCHEDULE");
         if (execution.count() > 1 && !isScheduled) throw new Refusal(Errors.SYNTAX);
         if (host.checkpoints().isRunning() && !isScheduled) {
             throw new Refusal("ERR Background save already in progress");
@@ -173,8 +169,7 @@ final class ServerCommands {
 
     private Reply waitForReplicas(Execution execution) {
         long wanted = Arguments.integer(execution, 1, Errors.NOT_AN_INTEGER);
-        long millis = Arguments.integer(execution, 2, "ERR timeout is not an integer or out of range");
-        if (millis < 0) throw new Refusal("ERR timeout is negative");
+        long millis = Arguments.timeout(execution, 2);
         // A script does not wait, as in Redis. It may run for a client of another node.
         if (execution.isInScript())
             return Reply.integer(
@@ -190,8 +185,7 @@ final class ServerCommands {
         long local = Arguments.integer(execution, 1, Errors.NOT_AN_INTEGER);
         if (local < 0 || local > 1) throw new Refusal("ERR value is out of range, value must between 0 and 1");
         long followers = Numbers.positive(execution, 2);
-        long millis = Arguments.integer(execution, 3, "ERR timeout is not an integer or out of range");
-        if (millis < 0) throw new Refusal("ERR timeout is negative");
+        long millis = Arguments.timeout(execution, 3);
         var connection = (Connection) execution.caller();
         SyncCounts syncs = host.shard().syncCounts();
         if (!execution.isAlone()) return replyTo(syncs.known(connection));

@@ -15,7 +15,7 @@ import io.quorate.server.stats.SlowLog;
 import java.util.List;
 
 /// `SLOWLOG`: the commands with a long run time.
-final class SlowLogCommands {
+record SlowLogCommands(Host host) {
     private static final int ENTRIES_BY_DEFAULT = 10;
 
     private static final String HELP = """
@@ -30,11 +30,7 @@ final class SlowLogCommands {
             Reset the slowlog.\
         """;
 
-    private final Host host;
 
-    SlowLogCommands(Host host) {
-        this.host = host;
-    }
 
     Command command() {
         return Command.named("slowlog")

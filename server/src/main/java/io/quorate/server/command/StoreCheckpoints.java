@@ -11,11 +11,6 @@ import java.util.function.Consumer;
 ///
 /// Acknowledged writes are durable without a checkpoint; it shortens the commit log that the next start replays.
 public final class StoreCheckpoints {
-    /// Result of the last checkpoint.
-    public enum Result {
-        OK,
-        ERR
-    }
 
     private final List<Consumer<OrderedStore.Outcome>> waiting = new ArrayList<>();
     private long doneCount;
@@ -24,7 +19,7 @@ public final class StoreCheckpoints {
     private long lastDurationMillis = -1;
     private long startedMillis;
     private boolean isRunning;
-    private Result lastResult = Result.OK;
+    private boolean hasFailed;
 
     /// @param startedMillis start time of the node, used as the time of the last flush until there is one
     public StoreCheckpoints(long startedMillis) {
@@ -59,14 +54,8 @@ public final class StoreCheckpoints {
     private void ended(OrderedStore.Outcome outcome, long lsn) {
         isRunning = false;
         lastDurationMillis = System.currentTimeMillis() - startedMillis;
-        if (outcome instanceof OrderedStore.Outcome.Done) {
-            lastResult = Result.OK;
-            flushedLsn = Math.max(flushedLsn, lsn);
-            doneCount++;
-        } else {
-            lastResult = Result.ERR;
-            NodeLog.warn("checkpoint.failed", "outcome", outcome);
-        }
+        hasFailed = !(outcome instanceof OrderedStore.Outcome.Done);
+ if (hasFailed) { NodeLog.warn("checkpoint.failed", "outcome", outcome); } else { flushedLsn = Math.max(flushedLsn, lsn); doneCount++; }
         List<Consumer<OrderedStore.Outcome>> told = List.copyOf(waiting);
         waiting.clear();
         for (Consumer<OrderedStore.Outcome> then : told) then.accept(outcome);
@@ -96,7 +85,6 @@ public final class StoreCheckpoints {
         return lastDurationMillis;
     }
 
-    public Result lastResult() {
-        return lastResult;
-    }
+    /// True if the last checkpoint has failed.
+    public boolean hasFailed() { return hasFailed; }
 }

@@ -17,14 +17,10 @@ import java.util.List;
 import java.util.function.Function;
 
 /// The subcommands of `CLIENT` about values that a client keeps in a cache of its own.
-final class TrackingCommands {
+record TrackingCommands(Host host) {
     private static final byte[] EVERYTHING = {};
 
-    private final Host host;
 
-    TrackingCommands(Host host) {
-        this.host = host;
-    }
 
     Command tracking() {
         return ClientCommands.own(
@@ -72,8 +68,8 @@ final class TrackingCommands {
     // ---- CLIENT TRACKING ----
 
     private Reply track(Execution execution) {
-        boolean isOn = Arguments.is(execution, 2, "ON");
-        if (!isOn && !Arguments.is(execution, 2, "OFF")) throw new Refusal(Errors.SYNTAX);
+        boolean isOn = execution.says(2, "ON");
+        if (!isOn && !execution.says(2, "OFF")) throw new Refusal(Errors.SYNTAX);
         NearCache cache = cacheOf(execution);
         Tracker.Mode mode = mode(execution, cache.tracker());
         if (ClientNodes.otherNodeOf(host, mode.redirection()).isPresent())
@@ -113,25 +109,25 @@ final class TrackingCommands {
         boolean ignoresOwn = false;
         for (int place = 3; place < execution.count(); place++) {
             boolean hasMore = place + 1 < execution.count();
-            if (Arguments.is(execution, place, "REDIRECT") && hasMore) {
+            if (execution.says(place, "REDIRECT") && hasMore) {
                 if (redirection != 0) throw new Refusal("ERR A client can only redirect to a single other client");
                 redirection = Arguments.integer(execution, ++place, Errors.NOT_AN_INTEGER);
                 refuseIfUnknown(redirection);
-            } else if (Arguments.is(execution, place, "BCAST")) {
+            } else if (execution.says(place, "BCAST")) {
                 isBroadcast = true;
-            } else if (Arguments.is(execution, place, "OPTIN")) {
+            } else if (execution.says(place, "OPTIN")) {
                 isOptIn = true;
-            } else if (Arguments.is(execution, place, "OPTOUT")) {
+            } else if (execution.says(place, "OPTOUT")) {
                 isOptOut = true;
-            } else if (Arguments.is(execution, place, "NOLOOP")) {
+            } else if (execution.says(place, "NOLOOP")) {
                 ignoresOwn = true;
-            } else if (Arguments.is(execution, place, "PREFIX") && hasMore) {
+            } else if (execution.says(place, "PREFIX") && hasMore) {
                 prefixes.add(execution.argument(++place));
             } else {
                 throw new Refusal(Errors.SYNTAX);
             }
         }
-        boolean isOn = Arguments.is(execution, 2, "ON");
+        boolean isOn = execution.says(2, "ON");
         if (!isOn) return new Tracker.Mode(List.of(), Choice.ALL, false, 0);
         if (!isBroadcast && !prefixes.isEmpty()) {
             throw new Refusal("ERR PREFIX option requires BCAST mode to be enabled");
@@ -191,8 +187,8 @@ final class TrackingCommands {
             throw new Refusal("ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or"
                     + " OPTOUT mode enabled");
         }
-        boolean isYes = Arguments.is(execution, 2, "YES");
-        if (!isYes && !Arguments.is(execution, 2, "NO")) throw new Refusal(Errors.SYNTAX);
+        boolean isYes = execution.says(2, "YES");
+        if (!isYes && !execution.says(2, "NO")) throw new Refusal(Errors.SYNTAX);
         if (isYes && mode.choice() != Choice.OPT_IN) {
             throw new Refusal("ERR CLIENT CACHING YES is only valid when tracking is enabled in OPTIN mode.");
         }
@@ -219,12 +215,6 @@ final class TrackingCommands {
             if (cache.isRedirectionBroken()) flags.add("broken_redirect");
         }
         Function<String, Reply> word = Reply::bulk;
-        return new Reply.Pairs(List.of(
-                Reply.bulk("flags"),
-                new Reply.Members(flags.stream().map(word).toList()),
-                Reply.bulk("redirect"),
-                new Reply.Int(mode == null ? -1 : mode.redirection()),
-                Reply.bulk("prefixes"),
-                mode == null ? Reply.EMPTY_ARRAY : Reply.bulks(mode.prefixes())));
+        return new Fields().add("flags", new Reply.Members(flags.stream().map(word).toList())).add("redirect", mode == null ? -1 : mode.redirection()).add("prefixes", mode == null ? Reply.EMPTY_ARRAY : Reply.bulks(mode.prefixes())).reply();
     }
 }

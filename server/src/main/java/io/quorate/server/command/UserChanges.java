@@ -23,16 +23,12 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /// Carries out the commands that change users or write them to a file.
-final class UserChanges {
+record UserChanges(Host host) {
     private static final String NO_FILE = "ERR This Redis instance is not configured to use an ACL file. You may want"
             + " to specify users via the ACL SETUSER command and then issue a CONFIG REWRITE (assuming you have a Redis"
             + " configuration file set) in order to store users in the Redis configuration.";
 
-    private final Host host;
 
-    UserChanges(Host host) {
-        this.host = host;
-    }
 
     /// Changes the users. A client that removes its own user gets the reply before its connection ends.
     ///
