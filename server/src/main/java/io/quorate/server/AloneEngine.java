@@ -8,15 +8,12 @@ import io.quorate.core.command.Command;
 import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.log.LogLimits;
 import io.quorate.core.rule.Rules;
-import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.standalone.StandaloneTables;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.server.cluster.ClusterNode;
-import io.quorate.server.command.Membership;
-import io.quorate.server.command.Topology;
 import io.quorate.storage.OriginFile;
 import io.quorate.storage.SeriesFile;
 import java.nio.file.Path;
@@ -56,35 +53,19 @@ final class AloneEngine implements Engine {
         return shard;
     }
 
-    @Override
-    public Optional<Topology> topology() {
-        return Optional.empty();
-    }
 
-    @Override
-    public Optional<Membership> membership() {
-        return Optional.empty();
-    }
 
     @Override
     public TableCatalog tables() {
         return tables;
     }
 
-    @Override
-    public Optional<WholeCluster> wholeCluster() {
-        return Optional.empty();
-    }
 
     @Override
     public void start(Runnable whenServing) {
         shard.start(storage.first().recovered().records(), whenServing);
     }
 
-    @Override
-    public void leave(Runnable then) {
-        then.run(); // no other node could take over
-    }
 
     @Override
     public void backUp(Backups backups, Path folder, Gaps gaps, Consumer<OrderedStore.Outcome> then) {

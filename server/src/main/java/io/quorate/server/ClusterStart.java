@@ -4,6 +4,7 @@ import io.quorate.core.control.bootstrap.Standing;
 import io.quorate.core.identity.ShardId;
 import io.quorate.server.cluster.ClusterNode;
 import io.quorate.server.cluster.ClusterShards;
+import io.quorate.server.command.Facts;
 import io.quorate.server.config.Keys;
 import io.quorate.server.config.MemoryPlan;
 import io.quorate.server.net.Listener;
@@ -22,14 +23,14 @@ final class ClusterStart {
     private final ClusterPorts ports;
     private final Standing standing;
     private final ShardHosts hosts;
-    private final NodeFacts facts;
+    private final Facts facts;
     private final Consumer<Throwable> bugs;
     private final ClusterShards shards;
 
     /// The shards that can take clients, by number.
     private final SortedMap<Integer, Listener.Door> doors = new TreeMap<>();
 
-    ClusterStart(ClusterPorts ports, Standing standing, ShardHosts hosts, NodeFacts facts, Consumer<Throwable> bugs) {
+    ClusterStart(ClusterPorts ports, Standing standing, ShardHosts hosts, Facts facts, Consumer<Throwable> bugs) {
         this.ports = ports;
         this.standing = standing;
         this.hosts = hosts;

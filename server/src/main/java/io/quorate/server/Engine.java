@@ -3,15 +3,10 @@ package io.quorate.server;
 import io.quorate.core.backup.Gaps;
 import io.quorate.core.backup.ObjectSink;
 import io.quorate.core.backup.UploadRun;
-import io.quorate.core.overload.AdmissionQueue;
-import io.quorate.core.rpc.Timers;
-import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.server.cluster.ClusterNode;
-import io.quorate.server.command.Membership;
-import io.quorate.server.command.Topology;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -26,30 +21,16 @@ interface Engine {
     /// The shard that serves the clients.
     Shard shard();
 
-    /// The queue in which clients wait for their turn; empty if requests always begin at once.
-    default Optional<AdmissionQueue> newQueue(Timers timers) {
-        return Optional.empty();
-    }
 
-    /// The cluster that the node belongs to; empty for a single node.
-    Optional<Topology> topology();
 
-    /// The same cluster, for commands that change its members.
-    Optional<Membership> membership();
 
     /// The tables of the node or its cluster.
     TableCatalog tables();
 
-    /// The cluster as one server; empty for a single node.
-    Optional<WholeCluster> wholeCluster();
 
     /// Replays the commit log, then serves.
     void start(Runnable whenServing);
 
-    /// Hands over to other nodes before this node stops.
-    ///
-    /// @param then runs when the handover is done, or has taken too long
-    void leave(Runnable then);
 
     /// Backs up everything acknowledged so far: of this node, or of the whole cluster.
     ///

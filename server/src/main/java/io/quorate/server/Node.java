@@ -199,7 +199,8 @@ public final class Node {
         watching.lookAtQuota(() -> Objects.requireNonNull(storage).isOverQuota(), this::endForQuota);
         Guard guard = openGuard(configuration);
         handshakes.auditTo(audit, Audit.Via.CLIENT);
-        var facts = new NodeFacts(watching, transport.name(), numbers, credentials, handshakes, guard);
+        var facts = new Facts(watching::vitals, transport.name(), numbers, credentials, handshakes, guard);
+ facts.alsoWarn(watching::alarms);
         facts.alsoWarn(damage::alarms);
         cluster = ClusterPorts.open(
                         loop, transport, numbers, credentials, audit, data, this::bug, this::failFromAnyShard)
@@ -223,7 +224,7 @@ public final class Node {
         }
     }
 
-    private void run(Configuration configuration, Storage data, NodeFacts facts, Watch watching, long began) {
+    private void run(Configuration configuration, Storage data, Facts facts, Watch watching, long began) {
         ClusterPorts ports = cluster;
         if (ports == null) {
             ShardHosts alone = newHosts(withIoThreads(configuration), data, facts, watching, new WallClock());
@@ -280,7 +281,7 @@ public final class Node {
 
     /// The shards that the data are opened for, on as many threads as there are processors for them.
     private ShardHosts newHosts(
-            Configuration configuration, Storage data, NodeFacts facts, Watch watching, WallClock clock) {
+            Configuration configuration, Storage data, Facts facts, Watch watching, WallClock clock) {
         int count = data.shards().size();
         while (groups.size() < Math.min(count, Runtime.getRuntime().availableProcessors()))
             groups.add(transport.newGroup("shard"));
@@ -292,7 +293,7 @@ public final class Node {
                 configuration);
     }
 
-    private void enter(ClusterPorts ports, Standing settled, ShardHosts all, NodeFacts facts, long began) {
+    private void enter(ClusterPorts ports, Standing settled, ShardHosts all, Facts facts, long began) {
         ports.run(all.threads.count());
         var start = new ClusterStart(ports, settled, all, facts, this::bug);
         ClusterNode node = start.makeFirst(users);

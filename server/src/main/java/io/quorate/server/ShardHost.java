@@ -13,6 +13,8 @@ import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.command.table.Lateness;
 import io.quorate.core.command.table.TableCommands;
 import io.quorate.core.identity.ShardId;
+import io.quorate.core.overload.AdmissionQueue;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.runtime.NodeServices;
 import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.script.Libraries;
@@ -28,9 +30,9 @@ import io.quorate.core.store.OrderedStore;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.core.time.LatencyBuckets;
 import io.quorate.core.tracking.Tracker;
-import io.quorate.server.admin.Figures;
 import io.quorate.server.backup.BackupList;
 import io.quorate.server.backup.Schedule;
+import io.quorate.server.cluster.ClusterNode;
 import io.quorate.server.command.Denials;
 import io.quorate.server.command.Facts;
 import io.quorate.server.command.Host;
@@ -71,7 +73,6 @@ import io.quorate.server.stats.Traffic;
 import io.quorate.server.tls.Handshakes;
 import io.quorate.server.users.Users;
 import io.quorate.storage.DiskReserve;
-import io.quorate.storage.StoreEstimates;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,7 +95,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Created and used on the shard's thread only, except [#configuration()].
 @SuppressWarnings("FutureReturnValueIgnored") // tasks report their own failures
-final class ShardHost implements Figures {
+final class ShardHost implements Host {
     /// Longest time between the acknowledgement of a buffered write and its sync.
     private static final Duration BUFFERED_SYNC_INTERVAL = Duration.ofSeconds(1);
 
@@ -184,14 +185,10 @@ final class ShardHost implements Figures {
         engine = maker.make(new ShardTerms(
                 env, commands(configuration), services, shardConfig(configuration, shardCount), new Observed()));
         clients.serve(shard());
-        engine.newQueue(env).ifPresent(clients::admitBy);
-        engine.wholeCluster().ifPresent(cluster -> cluster.receiveRedirected(new NearCache.Receivers(clients)));
-        engine.clusterNode().ifPresent(node -> node.runtime().backup().uploads().sendTo(backups.s3()));
-        if (shardCount > 1)
-            engine.clusterNode().ifPresent(node -> clients.beforeReplies(node.runtime()::beforeReplies));
+        engine.clusterNode().ifPresent(this::connect);
         schedule = new Schedule(
                 backups.s3(), new ScheduledNode(this, engine, storage.folder()), System::currentTimeMillis);
-        console = new ConsoleApi(new ConsoleApi.Parts(this, env, engine.tables(), engine.clusterNode(), this::store));
+        console = new ConsoleApi(new ConsoleApi.Parts(this, env, engine.tables(), engine.clusterNode()));
         shard().storage().backpressure().measureWith(all.node.watch().reserve()::state);
         shard().rights().listen(denials);
         shard().hotKeys().sketchWith(FrequentKeys::new);
@@ -202,7 +199,15 @@ final class ShardHost implements Figures {
         all.add(number, this);
     }
 
-    private boolean isFirst() {
+    /// Connects the parts that only a node of a cluster has. The clients of a single node never wait for their turn.
+    private void connect(ClusterNode node) {
+ clients.admitBy(new AdmissionQueue(env, AdmissionQueue.Limits.DEFAULT, () -> node.node().distances().farthestNanos(), Rules.ALL));
+ node.runtime().wholeCluster().receiveRedirected(new NearCache.Receivers(clients));
+ node.runtime().backup().uploads().sendTo(backups.s3());
+ if (all.threads.count() > 1) clients.beforeReplies(node.runtime()::beforeReplies);
+ }
+
+ private boolean isFirst() {
         return number == ShardId.FIRST;
     }
 
@@ -369,7 +374,7 @@ final class ShardHost implements Figures {
     ///
     /// @param then runs when the handover is done, or has taken too long
     void leave(Runnable then) {
-        engine.leave(then);
+        engine.clusterNode().ifPresentOrElse(node -> node.leave(then), then);
     }
 
     /// Observes every run of a command.
@@ -458,12 +463,12 @@ final class ShardHost implements Figures {
 
     @Override
     public Optional<Topology> topology() {
-        return engine.topology();
+        return engine.clusterNode().map(node -> new Topology(node.self(), node.node().metadata(), node.node()::suspects, node.links()));
     }
 
     @Override
     public Optional<Membership> membership() {
-        return engine.membership();
+        return engine.clusterNode().map(Membership.class::cast);
     }
 
     @Override
@@ -473,7 +478,7 @@ final class ShardHost implements Figures {
 
     @Override
     public Optional<WholeCluster> wholeCluster() {
-        return engine.wholeCluster();
+        return engine.clusterNode().map(node -> node.runtime().wholeCluster());
     }
 
     @Override
@@ -492,14 +497,8 @@ final class ShardHost implements Figures {
     }
 
     @Override
-    public int libraryCount() {
-        return libraries.count();
-    }
+    public Libraries libraries() { return libraries; }
 
-    @Override
-    public int functionCount() {
-        return libraries.functionCount();
-    }
 
     @Override
     public SlowLog slowLog() {
@@ -685,8 +684,4 @@ final class ShardHost implements Figures {
         return Collections.unmodifiableMap(events);
     }
 
-    @Override
-    public Optional<StoreEstimates> store() {
-        return all.node.watch().vitals().store();
-    }
 }

@@ -5,6 +5,7 @@ import io.quorate.server.config.Keys;
 import io.quorate.server.config.MemoryPlan;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.memory.HeapShrinker;
+import io.quorate.server.stats.Vitals;
 import io.quorate.storage.DiskReserve;
 import io.quorate.storage.StoreEstimates;
 import java.io.IOException;

@@ -13,6 +13,7 @@ import io.quorate.core.shard.partition.KeyspaceCounts;
 import io.quorate.core.time.LatencyBuckets;
 import io.quorate.server.cluster.ClusterFigures;
 import io.quorate.server.cluster.ClusterFigures.MemberFigures;
+import io.quorate.server.command.Host;
 import io.quorate.server.command.Totals;
 import io.quorate.server.net.Clients;
 import io.quorate.server.stats.CommandStats;
@@ -35,11 +36,11 @@ public final class Exposition {
     private static final double MICROS_PER_SECOND = 1e6;
 
     private final Metrics all = new Metrics();
-    private final Figures node;
-    private final List<? extends Figures> shards;
+    private final Host node;
+    private final List<? extends Host> shards;
     private final Totals totals;
 
-    private Exposition(List<? extends Figures> shards) {
+    private Exposition(List<? extends Host> shards) {
         this.shards = shards;
         node = shards.getFirst();
         totals = new Totals(shards);
@@ -48,7 +49,7 @@ public final class Exposition {
     /// All metrics of a node, as they are now.
     ///
     /// @param cluster figures of the node's cluster; empty for a single node
-    public static MetricSnapshots of(List<? extends Figures> shards, Optional<ClusterFigures> cluster) {
+    public static MetricSnapshots of(List<? extends Host> shards, Optional<ClusterFigures> cluster) {
         var exposition = new Exposition(shards);
         exposition.process();
         exposition.commands();
@@ -76,8 +77,8 @@ public final class Exposition {
                 facts.startedMillis() / 1e3);
         gauge("quorate_heap_used_bytes", "Heap in use.", facts.heapBytes());
         gauge("quorate_buffer_bytes", "Memory of socket buffers, outside the heap.", facts.bufferBytes());
-        gauge("quorate_resident_memory_bytes", "Resident memory of the process.", facts.residentBytes());
-        gauge("quorate_disk_free_bytes", "Free space on the data's disk.", facts.diskFreeBytes());
+        gauge("quorate_resident_memory_bytes", "Resident memory of the process.", facts.vitals().residentBytes());
+        gauge("quorate_disk_free_bytes", "Free space on the data's disk.", facts.vitals().diskFreeBytes());
         gauge("quorate_alarms", "Alarms for the operator.", facts.alarms().size());
         facts.credentials().expiry().ifPresent(expiry -> {
             gauge(
@@ -102,7 +103,7 @@ public final class Exposition {
         gauge("quorate_heap_max_bytes", "Largest size of the heap.", facts.heapBytesMax());
         var events = all.counter("quorate_events", "Events, by kind.");
         Map<String, Long> counts = new TreeMap<>();
-        for (Figures shard : shards) shard.events().forEach((kind, count) -> counts.merge(kind, count, Long::sum));
+        for (Host shard : shards) shard.events().forEach((kind, count) -> counts.merge(kind, count, Long::sum));
         counts.forEach((kind, count) -> events.add(count, "kind", kind));
     }
 
@@ -119,7 +120,7 @@ public final class Exposition {
             durations.dataPoint(histogram(each.latency(), Labels.of("command", name)));
         }
         var times = new LatencyBuckets();
-        for (Figures shard : shards)
+        for (Host shard : shards)
             times.add(shard.clients().traffic().history().times());
         all.declare(
                         HistogramSnapshot.builder(),
@@ -180,7 +181,7 @@ public final class Exposition {
 
     private void commitLog() {
         var syncs = new LatencyBuckets();
-        for (Figures shard : shards) syncs.add(shard.syncs());
+        for (Host shard : shards) syncs.add(shard.syncs());
         counter("quorate_commit_log_appended_lsn", "LSN of the newest record.", totals.ofLogs(CommitLog::appendedLsn));
         counter(
                 "quorate_commit_log_written_lsn",
@@ -255,7 +256,7 @@ public final class Exposition {
     }
 
     private void store() {
-        node.store().ifPresent(store -> {
+        node.facts().vitals().store().ifPresent(store -> {
             gauge("quorate_store_block_cache_bytes", "Memory of RocksDB's cached blocks.", store.blockCacheBytes());
             gauge("quorate_store_write_buffer_bytes", "Memory of RocksDB's write buffers.", store.writeBufferBytes());
             gauge("quorate_store_files", "Number of RocksDB's files.", store.fileCount());

@@ -2,10 +2,13 @@ package io.quorate.server.command;
 
 import io.quorate.core.backup.Gaps;
 import io.quorate.core.runtime.WholeCluster;
+import io.quorate.core.script.Libraries;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.table.TableCatalog;
+import io.quorate.core.time.LatencyBuckets;
 import io.quorate.server.backup.BackupList;
+import io.quorate.server.backup.Schedule;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Key;
 import io.quorate.server.config.S3Address;
@@ -18,6 +21,7 @@ import io.quorate.server.stats.TableUse;
 import io.quorate.server.users.Users;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -25,7 +29,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// One shard of a node, as the node's own commands see it. Called on that shard's thread, or during a halt.
+/// One shard of a node, as the node's own commands, its metrics and its console see it. Called on that shard's thread,
+/// or during a halt.
 public interface Host {
     Shard shard();
 
@@ -77,11 +82,8 @@ public interface Host {
     /// Number of scripts that clients may name by their hash.
     int scriptCount();
 
-    /// Number of libraries of functions.
-    int libraryCount();
-
-    /// Number of functions in these libraries.
-    int functionCount();
+    /// The libraries of functions.
+    Libraries libraries();
 
     /// Facts about the process, its memory and its disk.
     Facts facts();
@@ -139,4 +141,13 @@ public interface Host {
 
     /// The tables with leaders, by their names, as of a moment ago.
     SortedMap<String, TableUse> tableUses();
+
+    /// Duration of the commit log's syncs.
+    LatencyBuckets syncs();
+
+    /// The state of the scheduled backups.
+    Schedule.State backupSchedule();
+
+    /// Number of events by kind.
+    Map<String, Long> events();
 }

@@ -120,12 +120,12 @@ record InfoSections(Host host, Totals all) {
         lines.addBytes("used_memory", use.usedBytes());
         lines.addBytes("used_memory_rss", use.residentBytes());
         lines.addBytes("used_memory_peak", use.peakBytes());
-        lines.addBytes("total_system_memory", facts.machineBytes());
+        lines.addBytes("total_system_memory", facts.vitals().machineBytes());
         lines.add("used_memory_dataset", use.datasetBytes());
         lines.add("quorate_process_memory", use.processBytes());
         lines.add("number_of_cached_scripts", all.max(Host::scriptCount));
-        lines.add("number_of_functions", host.functionCount());
-        lines.add("number_of_libraries", host.libraryCount());
+        lines.add("number_of_functions", host.libraries().functionCount());
+        lines.add("number_of_libraries", host.libraries().count());
         Capacity capacity = new MaxMemory(host).capacity();
         lines.addBytes("maxmemory", capacity.bytesMax());
         lines.add("maxmemory_policy", capacity.eviction().policy());
@@ -320,7 +320,7 @@ record InfoSections(Host host, Totals all) {
         lines.add("commit_log_synced_lsn", all.ofLogs(CommitLog::syncedLsn));
         lines.add("overlay_bytes", all.rows().overlayBytes());
         lines.add("clients_awaiting_memory", all.ofClients(Clients::awaitingMemoryCount));
-        lines.add("disk_free_bytes", host.facts().diskFreeBytes());
+        lines.add("disk_free_bytes", host.facts().vitals().diskFreeBytes());
         host.facts().credentials().expiry().ifPresent(expiry -> {
             lines.add("tls_certificate_expiry_time", expiry.getEpochSecond());
             lines.add("tls_failed_handshakes", host.facts().failedHandshakeCount());

@@ -15,7 +15,6 @@ import io.quorate.core.table.TableOptions;
 import io.quorate.core.table.TableSetting;
 import io.quorate.server.cluster.ClusterNode;
 import io.quorate.server.command.Host;
-import io.quorate.storage.StoreEstimates;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Comparator;
@@ -47,8 +46,7 @@ public final class ConsoleApi {
             Host host,
             ShardEnv env,
             TableCatalog tables,
-            Optional<ClusterNode> cluster,
-            Supplier<Optional<StoreEstimates>> store) {}
+            Optional<ClusterNode> cluster) {}
 
     /// An answer with its status of HTTP.
     public record Answer(int status, Json body) {

@@ -76,9 +76,9 @@ record NodeReport(
         long now = System.currentTimeMillis();
         var usage = new Usage(
                 Math.max(0, now - facts.startedMillis()),
-                facts.diskFreeBytes(),
-                parts.store().get().map(StoreEstimates::fileBytes).orElse(0L),
-                facts.residentBytes(),
+                facts.vitals().diskFreeBytes(),
+                facts.vitals().store().map(StoreEstimates::fileBytes).orElse(0L),
+                facts.vitals().residentBytes(),
                 host.clients().node().count());
         Ports ports = facts.ports();
         boolean isTls = ports.tlsAdmin() != Ports.NONE;

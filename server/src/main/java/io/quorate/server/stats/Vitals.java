@@ -1,4 +1,4 @@
-package io.quorate.server;
+package io.quorate.server.stats;
 
 import io.quorate.server.memory.MemoryFigures;
 import io.quorate.storage.StoreEstimates;
@@ -13,14 +13,17 @@ import java.util.Optional;
 /// @param machineBytes memory of the machine; 0 if the operating system does not report it
 /// @param diskFreeBytes free space on the data's disk
 /// @param store memory and files of the store; empty once it is closed
-record Vitals(long residentBytes, long machineBytes, long diskFreeBytes, Optional<StoreEstimates> store) {
+public record Vitals(long residentBytes, long machineBytes, long diskFreeBytes, Optional<StoreEstimates> store) {
     private static final Path STATUS = Path.of("/proc/self/status");
     private static final Path MEMORY = Path.of("/proc/meminfo");
 
     /// Reads all figures. Blocks on the disk.
-    static Vitals read(Path folder, Optional<StoreEstimates> store) throws IOException {
+    public static Vitals read(Path folder, Optional<StoreEstimates> store) throws IOException {
         return new Vitals(bytes(STATUS, "VmRSS:"), bytes(MEMORY, "MemTotal:"), usableBytes(folder), store);
     }
+
+    /// Memory of the store outside the heap, in bytes.
+    public long storeBytes() { return store.map(its -> its.blockCacheBytes() + its.indexBytes() + its.writeBufferBytes()).orElse(0L); }
 
     /// Free bytes on a folder's disk. `Files.getFileStore` is slow: it reads the table of all mounts.
     private static long usableBytes(Path folder) throws IOException {
