@@ -9,6 +9,7 @@ import io.quorate.server.backup.S3Backups;
 import io.quorate.server.cluster.ClusterNode;
 import io.quorate.server.config.S3Address;
 import io.quorate.server.log.NodeLog;
+import io.quorate.server.net.SideThreads;
 import io.quorate.server.script.LibraryFile;
 import io.quorate.storage.Backup;
 import io.quorate.storage.BackupManifest;
@@ -20,9 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -42,18 +40,10 @@ final class Backups implements AutoCloseable {
         OrderedStore.Outcome run() throws IOException, UnusableStoreException;
     }
 
-    private final Executor shardThread;
     private final Path data;
     private final LongSupplier alarmFreeBytes;
     private final Supplier<byte[]> users;
-    /// The writing thread ends after a second without work.
-    private final ThreadPoolExecutor writing = new ThreadPoolExecutor(
-            1,
-            1,
-            1,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            Thread.ofPlatform().name("backup").daemon().factory());
+    private final SideThreads writing;
 
     private final S3Backups s3;
 
@@ -67,11 +57,9 @@ final class Backups implements AutoCloseable {
     Backups(Executor shardThread, Path data, LongSupplier alarmFreeBytes, Supplier<byte[]> users) {
         this.users = users;
         s3 = new S3Backups(shardThread);
-        this.shardThread = shardThread;
-        this.data = data;
+        writing = new SideThreads("backup", 1, shardThread); this.data = data;
         this.alarmFreeBytes = alarmFreeBytes;
-        writing.allowCoreThreadTimeOut(true);
-    }
+        }
 
     /// Backs up a single node, with everything acknowledged so far.
     ///
@@ -215,31 +203,19 @@ final class Backups implements AutoCloseable {
         }
     }
 
-    private void write(Work work, Consumer<OrderedStore.Outcome> then) {
-        writing.execute(() -> {
-            OrderedStore.Outcome outcome;
-            try {
-                outcome = work.run();
-            } catch (IOException | UnusableStoreException failure) {
-                outcome = new OrderedStore.Outcome.Failed(String.valueOf(failure.getMessage()));
-            }
-            OrderedStore.Outcome told = outcome;
-            try {
-                shardThread.execute(() -> then.accept(told));
-            } catch (RejectedExecutionException _) {
-                // The node has stopped: nobody waits for the outcome.
-            }
-        });
-    }
+    private void write(Work work, Consumer<OrderedStore.Outcome> then) { writing.run(() -> outcomeOf(work), then); }
+
+ private static OrderedStore.Outcome outcomeOf(Work work) {
+ try { return work.run(); } catch (IOException | UnusableStoreException failure) { return new OrderedStore.Outcome.Failed(String.valueOf(failure.getMessage())); } }
 
     /// Removes an unfinished backup, once the shard's thread has ended. Blocks.
     @Override
     public void close() {
         s3.close();
-        writing.shutdownNow();
+        writing.stop();
         try {
             // The limit is longer than writing a piece takes. A backup left here looks like after a crash.
-            if (!writing.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS) || unfinished == null) return;
+            if (!writing.awaitEnd(CLOSE_SECONDS_MAX) || unfinished == null) return;
             unfinished.close();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

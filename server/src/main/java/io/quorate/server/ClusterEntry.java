@@ -2,6 +2,7 @@ package io.quorate.server;
 
 import io.quorate.core.backup.Restoration;
 import io.quorate.core.control.bootstrap.Founding;
+import io.quorate.core.control.bootstrap.Seed;
 import io.quorate.core.control.bootstrap.Standing;
 import io.quorate.core.control.metadata.Change;
 import io.quorate.core.control.metadata.Metadata;
@@ -103,22 +104,9 @@ final class ClusterEntry {
         long began = System.nanoTime();
         ports.waitFor("restoring a backup");
         ports.answerFounders();
-        NodeLog.info(
-                "cluster.restores",
-                "from",
-                standing.cluster()
-                        .flatMap(Standing.Belonging::seed)
-                        .orElseThrow()
-                        .source());
-        new SeedFetch(
-                        ports.loop(),
-                        storage,
-                        standing.cluster()
-                                .flatMap(Standing.Belonging::seed)
-                                .orElseThrow()
-                                .metadata(),
-                        ports::waitFor)
-                .begin(
+        Seed seed = standing.cluster().flatMap(Standing.Belonging::seed).orElseThrow();
+ NodeLog.info("cluster.restores", "from", seed.source());
+ new SeedFetch(ports.loop(), storage, seed.metadata(), ports::waitFor).begin(
                         standing,
                         failure -> failure.ifPresentOrElse(
                                 refused,

@@ -34,7 +34,7 @@ import io.quorate.server.log.NodeLog;
 import io.quorate.server.net.Transport;
 import io.quorate.server.peer.PeerBridge;
 import io.quorate.server.peer.PeerConfig;
-import io.quorate.server.peer.PeerFaults;
+import io.quorate.server.peer.FaultyPeers;
 import io.quorate.server.peer.PeerListener;
 import io.quorate.server.tls.Credentials;
 import io.quorate.storage.StandingFile;
@@ -77,7 +77,7 @@ final class ClusterPorts {
     private final Standing standing;
     private final PeerBridge network;
     private final FolderWatch folder;
-    private final Optional<PeerFaults> faults;
+    private final Optional<FaultyPeers> faults;
     private final Seeds seeds;
     private @Nullable PeerListener listener;
     /// Division of the table `default`, if this node forms the cluster.
@@ -95,34 +95,15 @@ final class ClusterPorts {
     private @Nullable ScheduledFuture<?> looks;
     private volatile String waitsFor = "";
 
-    private ClusterPorts(
-            EventLoop loop,
-            OwnAddresses addresses,
-            Newcomer newcomer,
-            StandingFile file,
-            Standing standing,
-            PeerBridge network,
-            FolderWatch folder,
-            Division division,
-            LayoutPolicy initial,
-            String restore,
-            Optional<PeerFaults> faults,
-            Seeds seeds,
-            int shardCountMin) {
-        this.seeds = seeds;
-        this.shardCountMin = shardCountMin;
-        this.loop = loop;
-        this.addresses = addresses;
-        this.newcomer = newcomer;
-        this.file = file;
-        this.standing = standing;
-        this.network = network;
-        this.folder = folder;
-        this.division = division;
-        this.initial = initial;
-        this.restore = restore;
-        this.faults = faults;
-    }
+    private ClusterPorts(EventLoop loop, Configuration configuration, Storage storage, OwnAddresses addresses, Newcomer newcomer, Standing standing, PeerBridge network, FolderWatch folder) {
+ this.loop = loop; this.addresses = addresses; this.newcomer = newcomer; this.standing = standing; this.network = network; this.folder = folder;
+ file = storage.standing();
+ division = configuration.get(Keys.PARTITION);
+ initial = policyOf(configuration);
+ restore = restoreOf(configuration);
+ faults = configuration.get(Keys.PEER_FAULTS) ? Optional.of(network.allowFaults()) : Optional.empty();
+ seeds = new Seeds(network, addresses, configuration.count(Keys.EXPECT), storage.formerPeers());
+ shardCountMin = configuration.count(Keys.SHARDS); }
 
     /// Opens the ports if the node was given other nodes, or if its folder says that it belongs to a cluster; empty
     /// for a single node. Blocks on the disk.
@@ -177,22 +158,7 @@ final class ClusterPorts {
             new EventsFile(storage.folder()).follow(configuration);
             PeerBridge network = network(loop, transport, peers, bugs);
             FolderWatch folder = watchFolder(storage, standing, network, failed);
-            Optional<PeerFaults> faults =
-                    configuration.get(Keys.PEER_FAULTS) ? Optional.of(network.allowFaults()) : Optional.empty();
-            return Optional.of(new ClusterPorts(
-                    loop,
-                    addresses,
-                    newcomer,
-                    storage.standing(),
-                    standing,
-                    network,
-                    folder,
-                    configuration.get(Keys.PARTITION),
-                    policyOf(configuration),
-                    restoreOf(configuration),
-                    faults,
-                    new Seeds(network, addresses, configuration.count(Keys.EXPECT), storage.formerPeers()),
-                    configuration.count(Keys.SHARDS)));
+ return Optional.of(new ClusterPorts(loop, configuration, storage, addresses, newcomer, standing, network, folder));
         } catch (UnusableStoreException unusable) {
             throw new StartException(String.valueOf(unusable.getMessage()), unusable);
         } catch (IOException failure) {

@@ -58,7 +58,7 @@ final class ClusterStart {
         for (int shard = 1; shard < hosts.threads.count(); shard++) {
             int number = shard;
             Users its = users.forOtherShard();
-            ShardThreads.hand(hosts.threads.loopOf(number), () -> start(number, its, serve));
+            ShardThreads.hand(hosts.threads.loopOf(number), ShardThreads.guarded(() -> start(number, its, serve), bugs));
         }
         ShardHost first = hosts.first();
         first.start(
@@ -67,13 +67,10 @@ final class ClusterStart {
     }
 
     private void start(int number, Users users, Consumer<List<Listener.Door>> serve) {
-        try {
-            ShardHost host = make(number, users);
+        ShardHost host = make(number, users);
             Listener.Door door = host.door(facts.moreHandshakes());
             host.start(() -> hosts.on(ShardId.FIRST, number, _ -> open(number, door, serve)));
-        } catch (RuntimeException thrown) {
-            bugs.accept(thrown);
-        }
+        
     }
 
     /// Clients wait for all shards, or the first of them would all be on one.

@@ -519,9 +519,8 @@ public final class Node {
 
     /// The node's figures of its cluster; empty if it has none. Waits for the shard's thread.
     Optional<ClusterFigures> clusterFigures() {
-        ClusterPorts ports = cluster;
-        if (ports == null) return Optional.empty();
-        return loop.submit(() -> ports.served().map(ClusterFigures::of))
+        if (cluster == null) return Optional.empty();
+ return loop.submit(() -> clusterNode().map(ClusterFigures::of))
                 .syncUninterruptibly()
                 .getNow();
     }
@@ -651,16 +650,13 @@ public final class Node {
     }
 
     private void onLoop(Runnable task) {
-        loop.execute(() -> {
-            try {
-                task.run();
-            } catch (RuntimeException thrown) {
-                bug(thrown);
-            }
-        });
+        loop.execute(ShardThreads.guarded(task, this::bug));
     }
 
-    private String whatIsWaitedFor() {
+    /// The first shard in its cluster; empty for a single node, and until the node has joined.
+    private Optional<ClusterNode> clusterNode() { return Optional.ofNullable(cluster).flatMap(ClusterPorts::served); }
+
+ private String whatIsWaitedFor() {
         ClusterPorts ports = cluster;
         return ports == null ? "the commit log is being replayed" : ports.waitsFor();
     }
@@ -702,21 +698,13 @@ public final class Node {
         public Future<MetricSnapshots> metrics() {
             ShardHosts all = hosts;
             if (all == null || loop.isShuttingDown()) return noShard();
-            return loop.submit(() -> all.first().inHalt(_ -> {
-                ClusterPorts ports = cluster;
-                return Exposition.of(
-                        all.all(),
-                        ports == null ? Optional.empty() : ports.served().map(ClusterFigures::of));
-            }));
+            return loop.submit(() -> all.first().inHalt(_ -> Exposition.of(all.all(), clusterNode().map(ClusterFigures::of))));
         }
 
         @Override
         public Future<Optional<String>> cluster() {
             if (loop.isShuttingDown()) return noShard();
-            return loop.submit(() -> {
-                ClusterPorts ports = cluster;
-                return ports == null ? Optional.empty() : ports.served().map(ClusterView::of);
-            });
+            return loop.submit(() -> clusterNode().map(ClusterView::of));
         }
 
         @Override
@@ -732,8 +720,7 @@ public final class Node {
         public Optional<String> whyNotReady() {
             return Node.this
                     .whyNotReady()
-                    .or(() -> Optional.ofNullable(cluster)
-                            .flatMap(ClusterPorts::served)
+                    .or(() -> clusterNode()
                             .flatMap(ClusterNode::whyNotCaughtUp)
                             .map(why -> AdminServer.CATCHING_UP + why));
         }

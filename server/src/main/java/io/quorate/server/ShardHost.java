@@ -61,6 +61,7 @@ import io.quorate.server.net.Listener;
 import io.quorate.server.net.NearCache;
 import io.quorate.server.net.Revocations;
 import io.quorate.server.net.ShardThreads;
+import io.quorate.server.net.SideThreads;
 import io.quorate.server.script.LibraryFile;
 import io.quorate.server.script.LongScripts;
 import io.quorate.server.script.NodeScriptHost;
@@ -114,7 +115,7 @@ final class ShardHost implements Host {
     private final Schedule schedule;
     private final TableWatch tableWatch = new TableWatch();
     private final ConsoleApi console;
-    private final SideThread sideThread;
+    private final SideThreads sideThread;
     private final CommandStats commandStats = new CommandStats();
     private final Encodings encodings = new Encodings();
     private final Waits waits = new Waits(this);
@@ -163,7 +164,7 @@ final class ShardHost implements Host {
                 MemoryPlan.ofThisProcess().libraryBytesMax());
         libraryFile.readInto(libraries);
 
-        sideThread = new SideThread(loop);
+        sideThread = new SideThreads("files", 1, loop);
         backups = new Backups(
                 loop, storage.folder(), () -> configuration().get(Keys.DISK_ALARM_FREE_BYTES), users::forBackup);
         checkpoints = new StoreCheckpoints(facts.startedMillis());
@@ -381,17 +382,7 @@ final class ShardHost implements Host {
     private final class Observed implements CommandObserver {
         @Override
         public void executed(Connection connection, Command command, byte[][] arguments, long nanos, Reply reply) {
-            ShardHost.this.executed(connection, command, arguments, nanos, reply);
-        }
-
-        @Override
-        public void executedWithin(Command command, long nanos, boolean hasFailed) {
-            commandStats.ranWithin(command, nanos, hasFailed);
-        }
-    }
-
-    private void executed(Connection connection, Command command, byte[][] arguments, long nanos, Reply reply) {
-        commandStats.ran(command, nanos, reply);
+                    commandStats.ran(command, nanos, reply instanceof Reply.Error);
         boolean isFast = command.is(Command.Flag.FAST);
         latency.took(isFast ? LatencyMonitor.Event.FAST_COMMAND : LatencyMonitor.Event.COMMAND, nanos);
         files.disk().ran(command);
@@ -406,6 +397,12 @@ final class ShardHost implements Host {
                 isOwn ? ClientConnection.of(connection).state().address() : "",
                 isOwn ? ClientConnection.of(connection).state().name() : "",
                 configuration().get(Keys.SLOWLOG_MAX_LEN));
+        }
+
+        @Override
+        public void executedWithin(Command command, long nanos, boolean hasFailed) {
+            commandStats.ran(command, nanos, hasFailed);
+        }
     }
 
     private void happened(Event event) {

@@ -268,10 +268,6 @@ public final class DataFolder implements AutoCloseable {
                 .ofDamage();
     }
 
-    /// Bytes on the folder's file system that this user may still fill. May block on the file system.
-    public long freeBytes() throws IOException {
-        return Files.getFileStore(folder).getUsableSpace();
-    }
 
     /// Lets another process use the folder.
     @Override

@@ -20,7 +20,6 @@ class DataFolderTest {
         try (var opened = DataFolder.open(folder)) {
             assertThat(opened.log()).isEmptyDirectory();
             assertThat(opened.rows()).isEmptyDirectory();
-            assertThat(opened.freeBytes()).isPositive();
         }
         assertThat(folder.resolve("FORMAT")).hasContent("quorate data 10");
     }

@@ -87,9 +87,6 @@ public final class Table extends Entity {
         return serial < 0;
     }
 
-    public @Nullable Table metatable() {
-        return metatable;
-    }
 
     public void setMetatable(Lua lua, @Nullable Table next) {
         if (serial < lua.heap.firstSerial) beforeChange(lua);

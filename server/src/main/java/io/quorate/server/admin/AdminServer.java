@@ -1,9 +1,6 @@
 package io.quorate.server.admin;
 
-import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -97,20 +94,8 @@ public final class AdminServer implements AutoCloseable {
     /// @param key the port's configuration key, for the log
     /// @throws IOException if the address cannot be opened
     public void open(String key, InetSocketAddress address, boolean isTls) throws IOException {
-        ChannelFuture bound = transport
-                .newPort(group)
-                .option(ChannelOption.SO_REUSEADDR, true)
-                .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-                .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                .childHandler(new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel child) {
-                        begin(child, key, isTls);
-                    }
-                })
-                .bind(address)
-                .awaitUninterruptibly();
-        if (!bound.isSuccess()) throw new IOException(bound.cause().getMessage(), bound.cause());
+        var port = transport.newPort(group).childOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+ Transport.bind(port, address, child -> begin(child, key, isTls));
     }
 
     private void begin(Channel child, String key, boolean isTls) {

@@ -7,17 +7,11 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
 /// Metrics of the tables without leaders, as this node's copies know them.
-final class TableMetrics {
+record TableMetrics(Metrics all, ClusterFigures cluster) {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double MICROS_PER_SECOND = 1e6;
 
-    private final Metrics all;
-    private final ClusterFigures cluster;
 
-    TableMetrics(Metrics all, ClusterFigures cluster) {
-        this.all = all;
-        this.cluster = cluster;
-    }
 
     void add() {
         if (cluster.leaderlessTables().isEmpty()) return;

@@ -8,16 +8,15 @@ import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.server.config.S3Address;
 import io.quorate.server.log.NodeLog;
+import io.quorate.server.net.SideThreads;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// Makes backups in S3, and stores the objects that this node sends for any node's backup.
 ///
@@ -41,21 +40,11 @@ public final class S3Backups implements ObjectSink, AutoCloseable {
         T run() throws IOException;
     }
 
-    private final Executor shardThread;
     private final Bucket bucket = new Bucket();
 
-    /// The threads end after a second without work.
-    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            THREADS,
-            THREADS,
-            1,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            Thread.ofPlatform().name("s3").daemon().factory());
+    private final SideThreads threads;
 
-    public S3Backups(Executor shardThread) {
-        this.shardThread = shardThread;
-        threads.allowCoreThreadTimeOut(true);
+ public S3Backups(Executor shardThread) { threads = new SideThreads("s3", THREADS, shardThread);
     }
 
     @Override
@@ -184,28 +173,16 @@ public final class S3Backups implements ObjectSink, AutoCloseable {
 
     /// Runs a step on another thread, and passes its result or the reason of its failure to the shard's thread.
     <T> void aside(Work<T> work, Consumer<T> then, Consumer<String> failed) {
-        threads.execute(() -> {
-            Runnable answer;
-            try {
-                T result = work.run();
-                answer = () -> then.accept(result);
-            } catch (IOException failure) {
-                answer = () -> failed.accept(String.valueOf(failure.getMessage()));
-            } catch (RuntimeException bug) {
-                NodeLog.bug("backup.failed", bug);
-                answer = () -> failed.accept(bug.toString());
-            }
-            try {
-                shardThread.execute(answer);
-            } catch (RejectedExecutionException _) {
-                // The node has stopped: nobody waits for the result.
-            }
-        });
+        Supplier<Runnable> answer = () -> {
+ try { T result = work.run(); return () -> then.accept(result); }
+ catch (IOException failure) { return () -> failed.accept(String.valueOf(failure.getMessage())); }
+ catch (RuntimeException bug) { NodeLog.bug("backup.failed", bug); return () -> failed.accept(bug.toString()); } };
+ threads.run(answer, Runnable::run);
     }
 
     @Override
     public void close() {
-        threads.shutdownNow();
+        threads.stop();
         bucket.close();
     }
 }

@@ -6,7 +6,7 @@
 /// rows/ID/TASK/NUMBER.zst   about 4 MiB of one partition's rows, compressed
 /// ```
 ///
-/// May use `config`, `core`, `log` and `storage`.
+/// May use `config`, `core`, `log`, `net` and `storage`.
 @NullMarked
 package io.quorate.server.backup;
 

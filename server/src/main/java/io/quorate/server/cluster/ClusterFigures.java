@@ -14,7 +14,6 @@ import io.quorate.core.log.Reign;
 import io.quorate.core.membership.ClockReading;
 import io.quorate.core.node.Node;
 import io.quorate.core.node.host.Hosted;
-import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.table.LeaderlessFigures;
 import io.quorate.core.table.TableFigures;
 import java.util.EnumMap;
@@ -185,9 +184,8 @@ public record ClusterFigures(
                     .filter(each -> !metadata.members().conditionOf(each).isDead())
                     .count();
             if (copies < wantedCopies(id)) shortOfCopies++;
-            HostedReplica hosted = cluster.replicaOf(id);
-            Reign reign = hosted == null ? null : hosted.replica().reign();
-            if (reign == null || reign.epoch() != state.epoch()) return;
+            Reign reign = cluster.reignOf(id, state).orElse(null);
+ if (reign == null) return;
             if (reign.isServing()) servedHere++;
             for (NodeId follower : state.current().nodes()) {
                 if (!follower.equals(self)) lag.merge(follower, reign.lagEntries(follower), Long::sum);

@@ -15,11 +15,13 @@ import io.quorate.core.control.metadata.Member;
 import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.PartitionState;
 import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Assignment;
+import io.quorate.core.log.Reign;
 import io.quorate.core.membership.ClockReading;
 import io.quorate.core.membership.PeerClocks;
 import io.quorate.core.node.Node;
@@ -188,14 +190,13 @@ public final class ClusterNode implements PeerListener, Membership {
         return parts.shards().halted(parts.shard(), work);
     }
 
-    /// This node's replica of a partition, on whichever shard; null if it has none. During a halt.
-    public @Nullable HostedReplica replicaOf(PartitionId id) {
-        for (ClusterNode shard : shards()) {
-            HostedReplica hosted = shard.node.replicas().replica(id.code());
-            if (hosted != null) return hosted;
-        }
-        return null;
-    }
+    /// This node's lead of a partition in its present epoch, on whichever shard; empty if it has none. During a halt.
+    public Optional<Reign> reignOf(PartitionId id, PartitionState state) {
+ for (ClusterNode shard : shards()) {
+ HostedReplica hosted = shard.node.replicas().replica(id.code());
+ if (hosted != null) return Optional.ofNullable(hosted.replica().reign()).filter(reign -> reign.epoch() == state.epoch());
+ }
+ return Optional.empty(); }
 
     /// The default configuration, but with the operator's limit for the commit log, as far as the heap allows.
     private static NodeConfig config(ShardTerms terms, int shardCount) {

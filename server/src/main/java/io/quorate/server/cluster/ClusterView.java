@@ -11,7 +11,6 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Reign;
 import io.quorate.core.membership.Verdict;
 import io.quorate.core.node.Node;
-import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.server.json.JsonText;
 import java.util.ArrayList;
@@ -139,7 +138,7 @@ public final class ClusterView {
         state.learner().ifPresent(learner -> its.put("learner", name(learner)));
         if (!state.followers().isEmpty()) its.put("followers", names(state.followers()));
         its.put("in-place", isInPlace(id, state));
-        ledHere(id, state).ifPresent(reign -> {
+        cluster.reignOf(id, state).ifPresent(reign -> {
             its.put("serving", reign.isServing());
             its.put("lag", lag(reign, state));
         });
@@ -162,12 +161,6 @@ public final class ClusterView {
                                                         && metadata.members().takesPart(each)));
     }
 
-    private Optional<Reign> ledHere(PartitionId id, PartitionState state) {
-        HostedReplica hosted = cluster.replicaOf(id);
-        return Optional.ofNullable(hosted)
-                .flatMap(partition -> Optional.ofNullable(partition.replica().reign()))
-                .filter(reign -> reign.epoch() == state.epoch());
-    }
 
     private List<Map<String, Object>> lag(Reign reign, PartitionState state) {
         List<NodeId> followers = new ArrayList<>(state.current().nodes());

@@ -3,7 +3,7 @@ package io.quorate.server.cluster;
 import io.quorate.core.control.metadata.Member;
 import io.quorate.core.control.metadata.Members;
 import io.quorate.core.identity.NodeId;
-import io.quorate.server.peer.PeerFaults;
+import io.quorate.server.peer.FaultyPeers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,13 +21,13 @@ import java.util.function.Consumer;
 ///
 /// @param faults those between nodes, in the order of the lines
 /// @param clockMillis how far the node's own clock is ahead
-public record FaultLines(List<Consumer<PeerFaults>> faults, long clockMillis) {
+public record FaultLines(List<Consumer<FaultyPeers>> faults, long clockMillis) {
     private static final String CLOCK = "clock ";
     private static final double CLOCK_MILLIS_MAX = 366 * 24 * 3_600_000.0;
 
     /// @throws IllegalArgumentException with the line that is not a fault
     public static FaultLines read(String text, Members members) {
-        List<Consumer<PeerFaults>> faults = new ArrayList<>();
+        List<Consumer<FaultyPeers>> faults = new ArrayList<>();
         long clockMillis = 0;
         for (String line : text.lines().filter(each -> !each.isBlank()).toList()) {
             if (line.startsWith(CLOCK)) clockMillis = clock(line);
@@ -42,7 +42,7 @@ public record FaultLines(List<Consumer<PeerFaults>> faults, long clockMillis) {
         throw new IllegalArgumentException("'" + line + "' is more than a year");
     }
 
-    private static Consumer<PeerFaults> fault(String line, Members members) {
+    private static Consumer<FaultyPeers> fault(String line, Members members) {
         String[] words = line.strip().split(" +", -1);
         if (words.length < 2) throw unknown(line);
         NodeId node = node(words[1], members);
@@ -88,7 +88,7 @@ public record FaultLines(List<Consumer<PeerFaults>> faults, long clockMillis) {
     /// Replaces all faults by these.
     ///
     /// @throws IllegalArgumentException if an amount is out of bounds; the faults before it are then set
-    public void set(PeerFaults on) {
+    public void set(FaultyPeers on) {
         on.heal();
         faults.forEach(fault -> fault.accept(on));
     }

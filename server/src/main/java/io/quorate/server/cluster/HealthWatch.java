@@ -24,8 +24,6 @@ final class HealthWatch {
     private final Node node;
     private final Map<NodeId, Condition> logged = new HashMap<>();
 
-    /// The level of the programs that have formed the cluster; this program's if the node was not among them.
-
     private long lookedNanos;
     private volatile List<String> alarms = List.of();
 

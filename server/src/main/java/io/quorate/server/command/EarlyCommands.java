@@ -25,26 +25,17 @@ import java.util.function.Supplier;
 /// with `-LOADING`, as by a Redis that loads its data: clients know that reply and try again.
 ///
 /// A node that has met its cluster and does not know the users yet refuses everything, logins included.
-public final class EarlyCommands implements EarlyClient.Service {
+///
+/// @param reason gives the reason why the node does not serve yet
+/// @param stop stops the node
+public record EarlyCommands(Users users, Facts facts, Supplier<String> reason, Runnable stop) implements EarlyClient.Service {
     private static final Reply NOAUTH = Reply.error("NOAUTH Authentication required.");
     private static final Reply USERS_UNKNOWN = Reply.error(
             "LOADING this node does not know the users of its cluster yet (it needs a majority of the nodes;"
                     + " its log says what it waits for)");
     private static final Reply LATE = Reply.error("LOADING this request began while the node was starting");
 
-    private final Users users;
-    private final Facts facts;
-    private final Supplier<String> reason;
-    private final Runnable stop;
 
-    /// @param reason gives the reason why the node does not serve yet
-    /// @param stop stops the node
-    public EarlyCommands(Users users, Facts facts, Supplier<String> reason, Runnable stop) {
-        this.users = users;
-        this.facts = facts;
-        this.reason = reason;
-        this.stop = stop;
-    }
 
     @Override
     public User firstUser() {

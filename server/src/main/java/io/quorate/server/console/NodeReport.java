@@ -3,7 +3,6 @@ package io.quorate.server.console;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Reign;
-import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.server.cluster.ClusterNode;
@@ -108,9 +107,8 @@ record NodeReport(
     private static List<Lag> lags(ClusterNode cluster) {
         List<Lag> lags = new ArrayList<>();
         cluster.node().metadata().placements().forEach((id, state) -> {
-            HostedReplica hosted = cluster.replicaOf(id);
-            Reign reign = hosted == null ? null : hosted.replica().reign();
-            if (reign == null || reign.epoch() != state.epoch()) return;
+            Reign reign = cluster.reignOf(id, state).orElse(null);
+ if (reign == null) return;
             for (NodeId follower : state.copies()) {
                 long entries = follower.equals(cluster.self()) ? 0 : reign.lagEntries(follower);
                 if (entries > 0) lags.add(new Lag(id.code(), follower, entries));

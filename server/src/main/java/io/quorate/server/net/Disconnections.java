@@ -6,14 +6,8 @@ import io.quorate.server.stats.Traffic;
 import java.util.function.BooleanSupplier;
 
 /// Counts and logs the clients that are disconnected for a fault, their own or the node's.
-final class Disconnections {
-    private final Traffic traffic;
-    private final BooleanSupplier mayLogMisuse;
+record Disconnections(Traffic traffic, BooleanSupplier mayLogMisuse) {
 
-    Disconnections(Traffic traffic, BooleanSupplier mayLogMisuse) {
-        this.traffic = traffic;
-        this.mayLogMisuse = mayLogMisuse;
-    }
 
     void protocolError(ClientConnection client, ProtocolException wrong) {
         traffic.closed(Traffic.Closed.PROTOCOL_ERROR);

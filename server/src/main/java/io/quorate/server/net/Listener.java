@@ -2,15 +2,12 @@ package io.quorate.server.net;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.bootstrap.ServerBootstrapConfig;
-import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
@@ -83,27 +80,17 @@ public final class Listener {
                 .newPort(loop)
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.SO_BACKLOG, configuration.count(Keys.TCP_BACKLOG))
-                .option(ChannelOption.SO_REUSEADDR, true)
-                .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
+                
                 .childOption(
                         ChannelOption.RECVBUF_ALLOCATOR,
                         new AdaptiveRecvByteBufAllocator(READ_BYTES_AT_LEAST, READ_BYTES_AT_FIRST, Input.CAPACITY))
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, FULL)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                .childHandler(new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel child) {
-                        Door door = child.attr(DOOR).get();
-                        keepAlive(child, door, transport.isEpoll());
-                        begin(child, door);
-                    }
-                });
+                ;
         bootstrap.handler(new Dealer(bootstrap.config()));
         var address = new InetSocketAddress(configuration.get(Keys.HOST), port.number());
-        ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
-        if (!bound.isSuccess()) throw new IOException(bound.cause().getMessage(), bound.cause());
-        channel = bound.channel();
+        channel = Transport.bind(bootstrap, address, child -> { Door door = child.attr(DOOR).get(); keepAlive(child, door, transport.isEpoll()); begin(child, door); });
     }
 
     /// Opens the port and waits until it is open. Clients that connect wait until [#accept].

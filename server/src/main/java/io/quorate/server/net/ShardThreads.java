@@ -61,6 +61,10 @@ public final class ShardThreads {
         }
     }
 
+    /// Wraps a task so that it reports its exception, which an event loop would swallow.
+    public static Runnable guarded(Runnable task, Consumer<Throwable> bugs) {
+ return () -> { try { task.run(); } catch (RuntimeException bug) { bugs.accept(bug); } }; }
+
     // ---- Mail ----
 
     /// Runs a task on a shard's thread, behind all that were posted to it before. Any thread may call; never blocks.

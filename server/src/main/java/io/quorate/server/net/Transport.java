@@ -1,7 +1,10 @@
 package io.quorate.server.net;
 
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
@@ -16,7 +19,9 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
 
 /// The mechanism that watches sockets: epoll on Linux, Java's NIO elsewhere.
 ///
@@ -43,9 +48,21 @@ public record Transport(
 
     /// The beginning of a listening port.
     public ServerBootstrap newPort(EventLoopGroup loop) {
-        ServerBootstrap port = new ServerBootstrap().group(loop, loop).channel(serverChannel);
+        ServerBootstrap port = new ServerBootstrap().group(loop, loop).channel(serverChannel).option(ChannelOption.SO_REUSEADDR, true).childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT);
         return isEpoll() ? port.option(ChannelOption.RECVBUF_ALLOCATOR, new AcceptBatches()) : port;
     }
+
+    /// Opens a port, and waits until it is open.
+    ///
+    /// @param begin adds the handlers of each accepted connection
+    /// @throws IOException if the address cannot be opened
+    public static Channel bind(ServerBootstrap port, InetSocketAddress address, Consumer<Channel> begin) throws IOException {
+ port.childHandler(new ChannelInitializer<>() {
+ @Override
+ protected void initChannel(Channel child) { begin.accept(child); } });
+ ChannelFuture bound = port.bind(address).awaitUninterruptibly();
+ if (!bound.isSuccess()) throw new IOException(bound.cause().getMessage(), bound.cause());
+ return bound.channel(); }
 
     /// A group with one thread, for a shard.
     public EventLoopGroup newGroup(String threadName) {

@@ -1,10 +1,7 @@
 package io.quorate.server.peer;
 
-import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.quorate.server.net.Transport;
@@ -23,37 +20,23 @@ final class Acceptor {
     private final Channel channel;
     private @Nullable Supplier<PeerConnection> connections;
 
-    private Acceptor(EventLoop loop, Transport transport, InetSocketAddress address) throws IOException {
-        ChannelFuture bound = transport
+    /// Opens the port and waits until it is open. Nodes that connect wait until [#accept].
+    ///
+    /// @throws IOException if the address cannot be opened
+    Acceptor(EventLoop loop, Transport transport, InetSocketAddress address) throws IOException {
+        var port = transport
                 .newPort(loop)
                 .option(ChannelOption.AUTO_READ, false)
-                .option(ChannelOption.SO_REUSEADDR, true)
-                .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
+                
                 .childOption(
                         ChannelOption.RECVBUF_ALLOCATOR,
                         new AdaptiveRecvByteBufAllocator(READ_BYTES_AT_LEAST, READ_BYTES_AT_FIRST, READ_BYTES_MAX))
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, Dialler.FULL)
                 .childOption(ChannelOption.TCP_NODELAY, true)
-                .childHandler(new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel child) {
-                        if (connections == null)
-                            throw new IllegalStateException("a connection arrived before the start");
-                        child.pipeline().addLast(connections.get());
-                    }
-                })
-                .bind(address)
-                .awaitUninterruptibly();
-        if (!bound.isSuccess()) throw new IOException(bound.cause().getMessage(), bound.cause());
-        channel = bound.channel();
+                ;
+ channel = Transport.bind(port, address, child -> { if (connections == null) throw new IllegalStateException("a connection arrived before the start"); child.pipeline().addLast(connections.get()); });
     }
 
-    /// Opens the port and waits until it is open. Nodes that connect wait until [#accept].
-    ///
-    /// @throws IOException if the address cannot be opened
-    static Acceptor open(EventLoop loop, Transport transport, String host, int port) throws IOException {
-        return new Acceptor(loop, transport, new InetSocketAddress(host, port));
-    }
 
     /// Begins to accept connections. On the loop.
     ///

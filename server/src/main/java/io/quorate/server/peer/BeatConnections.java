@@ -3,6 +3,7 @@ package io.quorate.server.peer;
 import io.netty.channel.EventLoop;
 import io.quorate.core.control.bootstrap.Introduction;
 import io.quorate.core.identity.NodeId;
+import io.quorate.server.net.ShardThreads;
 import io.quorate.server.net.Transport;
 import java.security.SecureRandom;
 import java.util.List;
@@ -166,7 +167,7 @@ final class BeatConnections implements PeerSender {
 
         @Override
         public void flushAtEndOfTurn(PeerConnection flushed) {
-            loop.execute(() -> guarded(flushed::flush));
+            loop.execute(ShardThreads.guarded(flushed::flush, bugs));
         }
 
         @Override
@@ -175,12 +176,4 @@ final class BeatConnections implements PeerSender {
         }
     }
 
-    /// Runs a task and reports its exceptions, which the event loop would swallow.
-    private void guarded(Runnable task) {
-        try {
-            task.run();
-        } catch (RuntimeException bug) {
-            bugs.accept(bug);
-        }
-    }
 }

@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.quorate.core.control.bootstrap.Introduction;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
+import io.quorate.server.net.ShardThreads;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,11 +19,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// Simulates faults between a node and its connections: frames pass through here before they are sent and after they
-/// are received ([#over]).
+/// are received ([#over]). Only frames are affected: connections stay open, as on a network that loses or delays
+/// packets.
 ///
 /// Any thread may set faults; frames pass on the connections' thread.
 @SuppressWarnings("FutureReturnValueIgnored") // tasks report their own failures
-final class FaultyPeers implements PeerSender, PeerFaults {
+public final class FaultyPeers implements PeerSender {
     /// Anything longer would have the effect of a cut.
     private static final Duration DELAY_MAX = Duration.ofMinutes(1);
     /// Maximum size of the delayed frames for one node: as much as may wait for it without faults.
@@ -84,7 +86,7 @@ final class FaultyPeers implements PeerSender, PeerFaults {
         Kept first = faults.kept.peek();
         if (first == null) return;
         loop.schedule(
-                () -> guarded(() -> release(to, faults)), first.dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+                ShardThreads.guarded(() -> release(to, faults), bugs), first.dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
 
     private synchronized void release(NodeId to, Faults faults) {
@@ -98,14 +100,6 @@ final class FaultyPeers implements PeerSender, PeerFaults {
         releaseWhenDue(to, faults);
     }
 
-    /// Runs a task and reports its exceptions, which the event loop would swallow.
-    private void guarded(Runnable task) {
-        try {
-            task.run();
-        } catch (RuntimeException bug) {
-            bugs.accept(bug);
-        }
-    }
 
     /// Wraps a listener, so that it receives only frames that pass.
     PeerListener over(PeerListener told) {
@@ -172,17 +166,19 @@ final class FaultyPeers implements PeerSender, PeerFaults {
 
     // ---- Setting faults ----
 
-    @Override
+    /// Drops all frames to a node from now on.
     public synchronized void cutTo(NodeId node) {
         of(node).isCutTo = true;
     }
 
-    @Override
+    /// Drops all frames from a node from now on.
     public synchronized void cutFrom(NodeId node) {
         of(node).isCutFrom = true;
     }
 
-    @Override
+    /// Delays frames to a node from now on.
+    ///
+    /// @param delay 0 to 1 minute; 0 ends the fault
     public synchronized void delay(NodeId node, Duration delay) {
         if (delay.isNegative() || delay.compareTo(DELAY_MAX) > 0) {
             throw new IllegalArgumentException("delay: " + delay + " (must be 0 to " + DELAY_MAX + ")");
@@ -190,13 +186,15 @@ final class FaultyPeers implements PeerSender, PeerFaults {
         of(node).delayNanos = delay.toNanos();
     }
 
-    @Override
+    /// Drops this share of the frames to a node at random from now on.
+    ///
+    /// @param share 0 to 1; 0 ends the fault
     public synchronized void lose(NodeId node, double share) {
         if (!(share >= 0 && share <= 1)) throw new IllegalArgumentException("share: " + share + " (must be 0 to 1)");
         of(node).lostShare = share;
     }
 
-    @Override
+    /// Ends all faults. Delayed frames still arrive when they are due.
     public synchronized void heal() {
         for (Faults faults : byNode.values()) {
             faults.isCutTo = false;
@@ -204,7 +202,7 @@ final class FaultyPeers implements PeerSender, PeerFaults {
             faults.delayNanos = 0;
             faults.lostShare = 0;
         }
-        loop.execute(() -> guarded(this::introduceUnheard));
+        loop.execute(ShardThreads.guarded(this::introduceUnheard, bugs));
     }
 
     private Faults of(NodeId node) {

@@ -130,7 +130,7 @@ public final class PeerBridge implements PeerSender {
     }
 
     /// Allows faults between this node and others, for test clusters. Before [#start].
-    public PeerFaults allowFaults() {
+    public FaultyPeers allowFaults() {
         return network.allowFaults();
     }
 

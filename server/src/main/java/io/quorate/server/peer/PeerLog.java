@@ -6,7 +6,6 @@ import io.quorate.server.guard.Audit;
 import io.quorate.server.guard.Origin;
 import io.quorate.server.log.NodeLog;
 import java.util.LinkedHashMap;
-import java.util.Map;
 
 /// The log lines about other nodes.
 ///
@@ -17,14 +16,8 @@ final class PeerLog {
     /// Maximum number of recent log lines that are remembered.
     private static final int SAID_MAX = 256;
 
-    private final Map<String, Long> said = new LinkedHashMap<>(SAID_MAX, 0.75f, true) {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-            return size() > SAID_MAX;
-        }
-    };
+    /// The time of each, the one that was used last at the end.
+    private final LinkedHashMap<String, Long> said = new LinkedHashMap<>(SAID_MAX, 0.75f, true);
 
     void connected(Hello other, PeerConnection connection) {
         NodeLog.info(
@@ -102,6 +95,7 @@ final class PeerLog {
         Long before = said.get(what);
         if (before != null && now - before < REPEAT_NANOS) return false;
         said.put(what, now);
+ if (said.size() > SAID_MAX) said.pollFirstEntry();
         return true;
     }
 }

@@ -5,8 +5,10 @@ import io.quorate.core.control.bootstrap.Introduction;
 import io.quorate.core.control.metadata.Addresses.Endpoint;
 import io.quorate.core.identity.NodeId;
 import io.quorate.server.config.OpenFiles;
+import io.quorate.server.net.ShardThreads;
 import io.quorate.server.net.Transport;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -102,7 +104,7 @@ public final class PeerNetwork implements PeerSender {
     /// @throws IOException if the address cannot be opened
     public static PeerNetwork open(EventLoop loop, Transport transport, PeerConfig config, Consumer<Throwable> bugs)
             throws IOException {
-        Acceptor acceptor = Acceptor.open(loop, transport, config.host(), config.port());
+        var acceptor = new Acceptor(loop, transport, new InetSocketAddress(config.host(), config.port()));
         return new PeerNetwork(loop, transport, config, acceptor, bugs);
     }
 
@@ -124,7 +126,7 @@ public final class PeerNetwork implements PeerSender {
                 dialling,
                 new KnownPeers(told, witness, dialling, log, config.limits().connectionsMax()));
         acceptor.accept(() -> open(PeerConnection.Role.ACCEPTOR));
-        loop.scheduleWithFixedDelay(() -> guarded(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        loop.scheduleWithFixedDelay(ShardThreads.guarded(this::tick, bugs), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /// The random number of this process. Any thread may call.
@@ -138,7 +140,7 @@ public final class PeerNetwork implements PeerSender {
     }
 
     /// Allows faults between this node and others, for test clusters. Before [#start].
-    public PeerFaults allowFaults() {
+    public FaultyPeers allowFaults() {
         if (running != null) throw new IllegalStateException("the network between nodes has started");
         var allowed = new FaultyPeers(loop, this::pass, random, bugs);
         faults = allowed;
@@ -171,7 +173,7 @@ public final class PeerNetwork implements PeerSender {
         running().peers.list(others);
         gate.members(members.containsKey(running().node()) ? members.keySet() : Set.of());
         // Not at once: a node that is no member any more is about to be told that it was removed.
-        loop.execute(() -> guarded(this::review));
+        loop.execute(ShardThreads.guarded(this::review, bugs));
     }
 
     /// Replaces the rule for new nodes, also for those that are connected.
@@ -327,14 +329,6 @@ public final class PeerNetwork implements PeerSender {
         spare = now;
     }
 
-    /// Runs a task and reports its exceptions, which the event loop would swallow.
-    private void guarded(Runnable task) {
-        try {
-            task.run();
-        } catch (RuntimeException bug) {
-            bugs.accept(bug);
-        }
-    }
 
     /// Callbacks of the connections and of the dialling.
     private final class ConnectionOwner implements PeerConnection.Owner, Dialling.Owner {
@@ -411,7 +405,7 @@ public final class PeerNetwork implements PeerSender {
 
         @Override
         public void flushAtEndOfTurn(PeerConnection connection) {
-            if (toFlush.isEmpty()) loop.execute(() -> guarded(PeerNetwork.this::flushAll));
+            if (toFlush.isEmpty()) loop.execute(ShardThreads.guarded(PeerNetwork.this::flushAll, bugs));
             toFlush.add(connection);
         }
 
@@ -438,7 +432,7 @@ public final class PeerNetwork implements PeerSender {
 
         @Override
         public void guarded(Runnable task) {
-            PeerNetwork.this.guarded(task);
+            ShardThreads.guarded(task, bugs).run();
         }
     }
 }

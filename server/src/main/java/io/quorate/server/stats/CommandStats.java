@@ -1,7 +1,6 @@
 package io.quorate.server.stats;
 
 import io.quorate.core.command.Command;
-import io.quorate.core.command.Reply;
 import io.quorate.core.time.LatencyBuckets;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -44,17 +43,11 @@ public final class CommandStats {
     private @Nullable Runs last;
 
     private long total;
-    private long totalNanos;
 
-    /// Counts a run.
-    public void ran(Command command, long nanos, Reply reply) {
-        ranWithin(command, nanos, reply instanceof Reply.Error);
-        totalNanos += nanos;
-    }
 
-    /// Counts a run within a transaction or a script, whose own run time includes it.
+    /// Counts a run, also one within a transaction or a script.
     @SuppressWarnings("ReferenceEquality") // as in #byCommand
-    public void ranWithin(Command command, long nanos, boolean hasFailed) {
+    public void ran(Command command, long nanos, boolean hasFailed) {
         Runs runs = last;
         if (runs == null || runs.command != command) {
             runs = byCommand.computeIfAbsent(command, Runs::new);
@@ -70,10 +63,6 @@ public final class CommandStats {
         return total;
     }
 
-    /// Run time of all commands.
-    public long totalNanos() {
-        return totalNanos;
-    }
 
     /// The commands that have run, ordered by name.
     public List<Runs> all() {
@@ -93,7 +82,6 @@ public final class CommandStats {
             runs.failures += more.failures;
         }
         total += other.total;
-        totalNanos += other.totalNanos;
     }
 
     /// Resets all statistics to zero.
@@ -101,6 +89,5 @@ public final class CommandStats {
         byCommand.clear();
         last = null;
         total = 0;
-        totalNanos = 0;
     }
 }

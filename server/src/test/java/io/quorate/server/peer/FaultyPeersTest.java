@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 class FaultyPeersTest {
     private PeerNode one;
     private PeerNode two;
-    private PeerFaults faults;
+    private FaultyPeers faults;
 
     @BeforeEach
     void open() throws IOException {

@@ -39,7 +39,7 @@ final class PeerNode implements AutoCloseable, PeerListener {
     private final EventLoopGroup group;
     private final EventLoop loop;
     private final PeerNetwork network;
-    private final @Nullable PeerFaults faults;
+    private final @Nullable FaultyPeers faults;
     private final Endpoint endpoint;
     private final NodeId id;
     private Introduction self;
@@ -181,7 +181,7 @@ final class PeerNode implements AutoCloseable, PeerListener {
         return endpoint;
     }
 
-    PeerFaults faults() {
+    FaultyPeers faults() {
         if (faults == null) throw new IllegalStateException("this node has no faults");
         return faults;
     }

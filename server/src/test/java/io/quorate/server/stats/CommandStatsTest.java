@@ -15,16 +15,16 @@ class CommandStatsTest {
 
     @Test
     void eachRunCountsForItsOwnCommand() {
-        for (Command command : List.of(GET, GET, SET, GET)) stats.ran(command, 1, Reply.OK);
+        for (Command command : List.of(GET, GET, SET, GET)) stats.ran(command, 1, false);
 
         assertThat(counts()).containsExactly("get 3", "set 1");
     }
 
     @Test
     void theCommandBeforeAResetIsCountedAnewAfterIt() {
-        stats.ran(GET, 1, Reply.OK);
+        stats.ran(GET, 1, false);
         stats.reset();
-        stats.ran(GET, 1, Reply.OK);
+        stats.ran(GET, 1, false);
 
         assertThat(counts()).containsExactly("get 1");
     }

@@ -111,9 +111,6 @@ final class Attempt {
         return id;
     }
 
-    Hold.Kind kind() {
-        return kind;
-    }
 
     /// Tells the leaders that several requests share the transaction.
     void share() {

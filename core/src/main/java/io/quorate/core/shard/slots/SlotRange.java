@@ -28,7 +28,4 @@ public record SlotRange(int first, int count) {
         return Key.headsOfSlot(database, first + count);
     }
 
-    public boolean contains(int slot) {
-        return first <= slot && slot < first + count;
-    }
 }
