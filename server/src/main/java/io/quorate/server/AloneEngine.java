@@ -53,19 +53,15 @@ final class AloneEngine implements Engine {
         return shard;
     }
 
-
-
     @Override
     public TableCatalog tables() {
         return tables;
     }
 
-
     @Override
     public void start(Runnable whenServing) {
         shard.start(storage.first().recovered().records(), whenServing);
     }
-
 
     @Override
     public void backUp(Backups backups, Path folder, Gaps gaps, Consumer<OrderedStore.Outcome> then) {

@@ -57,9 +57,10 @@ final class Backups implements AutoCloseable {
     Backups(Executor shardThread, Path data, LongSupplier alarmFreeBytes, Supplier<byte[]> users) {
         this.users = users;
         s3 = new S3Backups(shardThread);
-        writing = new SideThreads("backup", 1, shardThread); this.data = data;
+        writing = new SideThreads("backup", 1, shardThread);
+        this.data = data;
         this.alarmFreeBytes = alarmFreeBytes;
-        }
+    }
 
     /// Backs up a single node, with everything acknowledged so far.
     ///
@@ -203,10 +204,17 @@ final class Backups implements AutoCloseable {
         }
     }
 
-    private void write(Work work, Consumer<OrderedStore.Outcome> then) { writing.run(() -> outcomeOf(work), then); }
+    private void write(Work work, Consumer<OrderedStore.Outcome> then) {
+        writing.run(() -> outcomeOf(work), then);
+    }
 
- private static OrderedStore.Outcome outcomeOf(Work work) {
- try { return work.run(); } catch (IOException | UnusableStoreException failure) { return new OrderedStore.Outcome.Failed(String.valueOf(failure.getMessage())); } }
+    private static OrderedStore.Outcome outcomeOf(Work work) {
+        try {
+            return work.run();
+        } catch (IOException | UnusableStoreException failure) {
+            return new OrderedStore.Outcome.Failed(String.valueOf(failure.getMessage()));
+        }
+    }
 
     /// Removes an unfinished backup, once the shard's thread has ended. Blocks.
     @Override

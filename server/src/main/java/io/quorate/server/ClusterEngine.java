@@ -20,20 +20,15 @@ record ClusterEngine(ClusterNode node) implements Engine {
         return node.shard();
     }
 
-
-
-
     @Override
     public TableCatalog tables() {
         return node.tables();
     }
 
-
     @Override
     public void start(Runnable whenServing) {
         node.start(whenServing);
     }
-
 
     @Override
     public void backUp(Backups backups, Path folder, Gaps gaps, Consumer<OrderedStore.Outcome> then) {

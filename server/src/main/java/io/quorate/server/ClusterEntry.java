@@ -105,8 +105,9 @@ final class ClusterEntry {
         ports.waitFor("restoring a backup");
         ports.answerFounders();
         Seed seed = standing.cluster().flatMap(Standing.Belonging::seed).orElseThrow();
- NodeLog.info("cluster.restores", "from", seed.source());
- new SeedFetch(ports.loop(), storage, seed.metadata(), ports::waitFor).begin(
+        NodeLog.info("cluster.restores", "from", seed.source());
+        new SeedFetch(ports.loop(), storage, seed.metadata(), ports::waitFor)
+                .begin(
                         standing,
                         failure -> failure.ifPresentOrElse(
                                 refused,

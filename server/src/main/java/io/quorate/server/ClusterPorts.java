@@ -32,9 +32,9 @@ import io.quorate.server.config.S3Address;
 import io.quorate.server.guard.Audit;
 import io.quorate.server.log.NodeLog;
 import io.quorate.server.net.Transport;
+import io.quorate.server.peer.FaultyPeers;
 import io.quorate.server.peer.PeerBridge;
 import io.quorate.server.peer.PeerConfig;
-import io.quorate.server.peer.FaultyPeers;
 import io.quorate.server.peer.PeerListener;
 import io.quorate.server.tls.Credentials;
 import io.quorate.storage.StandingFile;
@@ -95,15 +95,29 @@ final class ClusterPorts {
     private @Nullable ScheduledFuture<?> looks;
     private volatile String waitsFor = "";
 
-    private ClusterPorts(EventLoop loop, Configuration configuration, Storage storage, OwnAddresses addresses, Newcomer newcomer, Standing standing, PeerBridge network, FolderWatch folder) {
- this.loop = loop; this.addresses = addresses; this.newcomer = newcomer; this.standing = standing; this.network = network; this.folder = folder;
- file = storage.standing();
- division = configuration.get(Keys.PARTITION);
- initial = policyOf(configuration);
- restore = restoreOf(configuration);
- faults = configuration.get(Keys.PEER_FAULTS) ? Optional.of(network.allowFaults()) : Optional.empty();
- seeds = new Seeds(network, addresses, configuration.count(Keys.EXPECT), storage.formerPeers());
- shardCountMin = configuration.count(Keys.SHARDS); }
+    private ClusterPorts(
+            EventLoop loop,
+            Configuration configuration,
+            Storage storage,
+            OwnAddresses addresses,
+            Newcomer newcomer,
+            Standing standing,
+            PeerBridge network,
+            FolderWatch folder) {
+        this.loop = loop;
+        this.addresses = addresses;
+        this.newcomer = newcomer;
+        this.standing = standing;
+        this.network = network;
+        this.folder = folder;
+        file = storage.standing();
+        division = configuration.get(Keys.PARTITION);
+        initial = policyOf(configuration);
+        restore = restoreOf(configuration);
+        faults = configuration.get(Keys.PEER_FAULTS) ? Optional.of(network.allowFaults()) : Optional.empty();
+        seeds = new Seeds(network, addresses, configuration.count(Keys.EXPECT), storage.formerPeers());
+        shardCountMin = configuration.count(Keys.SHARDS);
+    }
 
     /// Opens the ports if the node was given other nodes, or if its folder says that it belongs to a cluster; empty
     /// for a single node. Blocks on the disk.
@@ -158,7 +172,8 @@ final class ClusterPorts {
             new EventsFile(storage.folder()).follow(configuration);
             PeerBridge network = network(loop, transport, peers, bugs);
             FolderWatch folder = watchFolder(storage, standing, network, failed);
- return Optional.of(new ClusterPorts(loop, configuration, storage, addresses, newcomer, standing, network, folder));
+            return Optional.of(
+                    new ClusterPorts(loop, configuration, storage, addresses, newcomer, standing, network, folder));
         } catch (UnusableStoreException unusable) {
             throw new StartException(String.valueOf(unusable.getMessage()), unusable);
         } catch (IOException failure) {

@@ -58,7 +58,8 @@ final class ClusterStart {
         for (int shard = 1; shard < hosts.threads.count(); shard++) {
             int number = shard;
             Users its = users.forOtherShard();
-            ShardThreads.hand(hosts.threads.loopOf(number), ShardThreads.guarded(() -> start(number, its, serve), bugs));
+            ShardThreads.hand(
+                    hosts.threads.loopOf(number), ShardThreads.guarded(() -> start(number, its, serve), bugs));
         }
         ShardHost first = hosts.first();
         first.start(
@@ -68,9 +69,8 @@ final class ClusterStart {
 
     private void start(int number, Users users, Consumer<List<Listener.Door>> serve) {
         ShardHost host = make(number, users);
-            Listener.Door door = host.door(facts.moreHandshakes());
-            host.start(() -> hosts.on(ShardId.FIRST, number, _ -> open(number, door, serve)));
-        
+        Listener.Door door = host.door(facts.moreHandshakes());
+        host.start(() -> hosts.on(ShardId.FIRST, number, _ -> open(number, door, serve)));
     }
 
     /// Clients wait for all shards, or the first of them would all be on one.

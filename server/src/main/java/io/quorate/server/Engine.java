@@ -21,16 +21,11 @@ interface Engine {
     /// The shard that serves the clients.
     Shard shard();
 
-
-
-
     /// The tables of the node or its cluster.
     TableCatalog tables();
 
-
     /// Replays the commit log, then serves.
     void start(Runnable whenServing);
-
 
     /// Backs up everything acknowledged so far: of this node, or of the whole cluster.
     ///

@@ -200,7 +200,7 @@ public final class Node {
         Guard guard = openGuard(configuration);
         handshakes.auditTo(audit, Audit.Via.CLIENT);
         var facts = new Facts(watching::vitals, transport.name(), numbers, credentials, handshakes, guard);
- facts.alsoWarn(watching::alarms);
+        facts.alsoWarn(watching::alarms);
         facts.alsoWarn(damage::alarms);
         cluster = ClusterPorts.open(
                         loop, transport, numbers, credentials, audit, data, this::bug, this::failFromAnyShard)
@@ -520,7 +520,7 @@ public final class Node {
     /// The node's figures of its cluster; empty if it has none. Waits for the shard's thread.
     Optional<ClusterFigures> clusterFigures() {
         if (cluster == null) return Optional.empty();
- return loop.submit(() -> clusterNode().map(ClusterFigures::of))
+        return loop.submit(() -> clusterNode().map(ClusterFigures::of))
                 .syncUninterruptibly()
                 .getNow();
     }
@@ -654,9 +654,11 @@ public final class Node {
     }
 
     /// The first shard in its cluster; empty for a single node, and until the node has joined.
-    private Optional<ClusterNode> clusterNode() { return Optional.ofNullable(cluster).flatMap(ClusterPorts::served); }
+    private Optional<ClusterNode> clusterNode() {
+        return Optional.ofNullable(cluster).flatMap(ClusterPorts::served);
+    }
 
- private String whatIsWaitedFor() {
+    private String whatIsWaitedFor() {
         ClusterPorts ports = cluster;
         return ports == null ? "the commit log is being replayed" : ports.waitsFor();
     }
@@ -698,7 +700,8 @@ public final class Node {
         public Future<MetricSnapshots> metrics() {
             ShardHosts all = hosts;
             if (all == null || loop.isShuttingDown()) return noShard();
-            return loop.submit(() -> all.first().inHalt(_ -> Exposition.of(all.all(), clusterNode().map(ClusterFigures::of))));
+            return loop.submit(() -> all.first()
+                    .inHalt(_ -> Exposition.of(all.all(), clusterNode().map(ClusterFigures::of))));
         }
 
         @Override

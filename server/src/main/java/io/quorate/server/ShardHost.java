@@ -202,13 +202,17 @@ final class ShardHost implements Host {
 
     /// Connects the parts that only a node of a cluster has. The clients of a single node never wait for their turn.
     private void connect(ClusterNode node) {
- clients.admitBy(new AdmissionQueue(env, AdmissionQueue.Limits.DEFAULT, () -> node.node().distances().farthestNanos(), Rules.ALL));
- node.runtime().wholeCluster().receiveRedirected(new NearCache.Receivers(clients));
- node.runtime().backup().uploads().sendTo(backups.s3());
- if (all.threads.count() > 1) clients.beforeReplies(node.runtime()::beforeReplies);
- }
+        clients.admitBy(new AdmissionQueue(
+                env,
+                AdmissionQueue.Limits.DEFAULT,
+                () -> node.node().distances().farthestNanos(),
+                Rules.ALL));
+        node.runtime().wholeCluster().receiveRedirected(new NearCache.Receivers(clients));
+        node.runtime().backup().uploads().sendTo(backups.s3());
+        if (all.threads.count() > 1) clients.beforeReplies(node.runtime()::beforeReplies);
+    }
 
- private boolean isFirst() {
+    private boolean isFirst() {
         return number == ShardId.FIRST;
     }
 
@@ -382,21 +386,21 @@ final class ShardHost implements Host {
     private final class Observed implements CommandObserver {
         @Override
         public void executed(Connection connection, Command command, byte[][] arguments, long nanos, Reply reply) {
-                    commandStats.ran(command, nanos, reply instanceof Reply.Error);
-        boolean isFast = command.is(Command.Flag.FAST);
-        latency.took(isFast ? LatencyMonitor.Event.FAST_COMMAND : LatencyMonitor.Event.COMMAND, nanos);
-        files.disk().ran(command);
-        if (reply instanceof Reply.Closing && connection.client() instanceof ClientConnection client) client.quit();
-        if (nanos <= slowNanos || command.is(Command.Flag.SKIP_SLOWLOG)) return;
-        // A forwarded request came from a client of another node; only that node knows its address.
-        boolean isOwn = connection.client() instanceof ClientConnection;
-        all.slowLog.add(
-                TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()),
-                TimeUnit.NANOSECONDS.toMicros(nanos),
-                Secrets.hidden(arguments, AbuseKeys::isPlain),
-                isOwn ? ClientConnection.of(connection).state().address() : "",
-                isOwn ? ClientConnection.of(connection).state().name() : "",
-                configuration().get(Keys.SLOWLOG_MAX_LEN));
+            commandStats.ran(command, nanos, reply instanceof Reply.Error);
+            boolean isFast = command.is(Command.Flag.FAST);
+            latency.took(isFast ? LatencyMonitor.Event.FAST_COMMAND : LatencyMonitor.Event.COMMAND, nanos);
+            files.disk().ran(command);
+            if (reply instanceof Reply.Closing && connection.client() instanceof ClientConnection client) client.quit();
+            if (nanos <= slowNanos || command.is(Command.Flag.SKIP_SLOWLOG)) return;
+            // A forwarded request came from a client of another node; only that node knows its address.
+            boolean isOwn = connection.client() instanceof ClientConnection;
+            all.slowLog.add(
+                    TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()),
+                    TimeUnit.NANOSECONDS.toMicros(nanos),
+                    Secrets.hidden(arguments, AbuseKeys::isPlain),
+                    isOwn ? ClientConnection.of(connection).state().address() : "",
+                    isOwn ? ClientConnection.of(connection).state().name() : "",
+                    configuration().get(Keys.SLOWLOG_MAX_LEN));
         }
 
         @Override
@@ -460,7 +464,8 @@ final class ShardHost implements Host {
 
     @Override
     public Optional<Topology> topology() {
-        return engine.clusterNode().map(node -> new Topology(node.self(), node.node().metadata(), node.node()::suspects, node.links()));
+        return engine.clusterNode()
+                .map(node -> new Topology(node.self(), node.node().metadata(), node.node()::suspects, node.links()));
     }
 
     @Override
@@ -494,8 +499,9 @@ final class ShardHost implements Host {
     }
 
     @Override
-    public Libraries libraries() { return libraries; }
-
+    public Libraries libraries() {
+        return libraries;
+    }
 
     @Override
     public SlowLog slowLog() {
@@ -680,5 +686,4 @@ final class ShardHost implements Host {
     public Map<String, Long> events() {
         return Collections.unmodifiableMap(events);
     }
-
 }

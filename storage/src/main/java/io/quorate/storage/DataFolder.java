@@ -268,7 +268,6 @@ public final class DataFolder implements AutoCloseable {
                 .ofDamage();
     }
 
-
     /// Lets another process use the folder.
     @Override
     public void close() {

@@ -87,7 +87,6 @@ public final class Table extends Entity {
         return serial < 0;
     }
 
-
     public void setMetatable(Lua lua, @Nullable Table next) {
         if (serial < lua.heap.firstSerial) beforeChange(lua);
         metatable = next;

@@ -95,7 +95,7 @@ public final class AdminServer implements AutoCloseable {
     /// @throws IOException if the address cannot be opened
     public void open(String key, InetSocketAddress address, boolean isTls) throws IOException {
         var port = transport.newPort(group).childOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
- Transport.bind(port, address, child -> begin(child, key, isTls));
+        Transport.bind(port, address, child -> begin(child, key, isTls));
     }
 
     private void begin(Channel child, String key, boolean isTls) {

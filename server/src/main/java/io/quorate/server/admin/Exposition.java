@@ -67,6 +67,7 @@ public final class Exposition {
 
     private void process() {
         var facts = node.facts();
+        var vitals = facts.vitals();
         all.declare(InfoSnapshot.builder(), "quorate_node", "Version and transport of the node.")
                 .dataPoint(InfoSnapshot.InfoDataPointSnapshot.builder()
                         .labels(Labels.of("version", facts.version(), "transport", facts.transport()))
@@ -77,8 +78,8 @@ public final class Exposition {
                 facts.startedMillis() / 1e3);
         gauge("quorate_heap_used_bytes", "Heap in use.", facts.heapBytes());
         gauge("quorate_buffer_bytes", "Memory of socket buffers, outside the heap.", facts.bufferBytes());
-        gauge("quorate_resident_memory_bytes", "Resident memory of the process.", facts.vitals().residentBytes());
-        gauge("quorate_disk_free_bytes", "Free space on the data's disk.", facts.vitals().diskFreeBytes());
+        gauge("quorate_resident_memory_bytes", "Resident memory of the process.", vitals.residentBytes());
+        gauge("quorate_disk_free_bytes", "Free space on the data's disk.", vitals.diskFreeBytes());
         gauge("quorate_alarms", "Alarms for the operator.", facts.alarms().size());
         facts.credentials().expiry().ifPresent(expiry -> {
             gauge(
@@ -120,8 +121,7 @@ public final class Exposition {
             durations.dataPoint(histogram(each.latency(), Labels.of("command", name)));
         }
         var times = new LatencyBuckets();
-        for (Host shard : shards)
-            times.add(shard.clients().traffic().history().times());
+        for (Host shard : shards) times.add(shard.clients().traffic().history().times());
         all.declare(
                         HistogramSnapshot.builder(),
                         "quorate_request_duration_seconds",

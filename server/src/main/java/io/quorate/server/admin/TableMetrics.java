@@ -11,8 +11,6 @@ record TableMetrics(Metrics all, ClusterFigures cluster) {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double MICROS_PER_SECOND = 1e6;
 
-
-
     void add() {
         if (cluster.leaderlessTables().isEmpty()) return;
         gauge(

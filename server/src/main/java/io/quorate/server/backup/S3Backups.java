@@ -44,7 +44,8 @@ public final class S3Backups implements ObjectSink, AutoCloseable {
 
     private final SideThreads threads;
 
- public S3Backups(Executor shardThread) { threads = new SideThreads("s3", THREADS, shardThread);
+    public S3Backups(Executor shardThread) {
+        threads = new SideThreads("s3", THREADS, shardThread);
     }
 
     @Override
@@ -174,10 +175,17 @@ public final class S3Backups implements ObjectSink, AutoCloseable {
     /// Runs a step on another thread, and passes its result or the reason of its failure to the shard's thread.
     <T> void aside(Work<T> work, Consumer<T> then, Consumer<String> failed) {
         Supplier<Runnable> answer = () -> {
- try { T result = work.run(); return () -> then.accept(result); }
- catch (IOException failure) { return () -> failed.accept(String.valueOf(failure.getMessage())); }
- catch (RuntimeException bug) { NodeLog.bug("backup.failed", bug); return () -> failed.accept(bug.toString()); } };
- threads.run(answer, Runnable::run);
+            try {
+                T result = work.run();
+                return () -> then.accept(result);
+            } catch (IOException failure) {
+                return () -> failed.accept(String.valueOf(failure.getMessage()));
+            } catch (RuntimeException bug) {
+                NodeLog.bug("backup.failed", bug);
+                return () -> failed.accept(bug.toString());
+            }
+        };
+        threads.run(answer, Runnable::run);
     }
 
     @Override

@@ -185,7 +185,7 @@ public record ClusterFigures(
                     .count();
             if (copies < wantedCopies(id)) shortOfCopies++;
             Reign reign = cluster.reignOf(id, state).orElse(null);
- if (reign == null) return;
+            if (reign == null) return;
             if (reign.isServing()) servedHere++;
             for (NodeId follower : state.current().nodes()) {
                 if (!follower.equals(self)) lag.merge(follower, reign.lagEntries(follower), Long::sum);

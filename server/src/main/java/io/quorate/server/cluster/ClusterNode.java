@@ -192,11 +192,13 @@ public final class ClusterNode implements PeerListener, Membership {
 
     /// This node's lead of a partition in its present epoch, on whichever shard; empty if it has none. During a halt.
     public Optional<Reign> reignOf(PartitionId id, PartitionState state) {
- for (ClusterNode shard : shards()) {
- HostedReplica hosted = shard.node.replicas().replica(id.code());
- if (hosted != null) return Optional.ofNullable(hosted.replica().reign()).filter(reign -> reign.epoch() == state.epoch());
- }
- return Optional.empty(); }
+        for (ClusterNode shard : shards()) {
+            HostedReplica hosted = shard.node.replicas().replica(id.code());
+            if (hosted != null)
+                return Optional.ofNullable(hosted.replica().reign()).filter(reign -> reign.epoch() == state.epoch());
+        }
+        return Optional.empty();
+    }
 
     /// The default configuration, but with the operator's limit for the commit log, as far as the heap allows.
     private static NodeConfig config(ShardTerms terms, int shardCount) {

@@ -161,7 +161,6 @@ public final class ClusterView {
                                                         && metadata.members().takesPart(each)));
     }
 
-
     private List<Map<String, Object>> lag(Reign reign, PartitionState state) {
         List<NodeId> followers = new ArrayList<>(state.current().nodes());
         followers.remove(self);

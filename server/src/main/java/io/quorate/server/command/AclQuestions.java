@@ -27,8 +27,6 @@ record AclQuestions(Host host) {
     private static final int BITS_MAX = 4_096;
     private static final int BITS_PER_DIGIT = 4;
 
-
-
     private Accounts accounts(Execution execution) {
         return UserChanges.seenBy(execution, host.shard().rights().accounts());
     }
@@ -124,7 +122,18 @@ record AclQuestions(Host host) {
 
     private static Reply describe(DenialLog.Entry entry, long nowMillis) {
         DenialLog.Event event = entry.event();
-        return new Fields().add("count", entry.count()).add("reason", event.reason()).add("context", event.context()).add("object", Reply.bulk(event.object())).add("username", event.user()).add("age-seconds", new Reply.Real((nowMillis - entry.lastMillis()) / 1_000.0)).add("client-info", entry.client()).add("entry-id", entry.id()).add("timestamp-created", entry.firstMillis()).add("timestamp-last-updated", entry.lastMillis()).reply();
+        return new Fields()
+                .add("count", entry.count())
+                .add("reason", event.reason())
+                .add("context", event.context())
+                .add("object", Reply.bulk(event.object()))
+                .add("username", event.user())
+                .add("age-seconds", new Reply.Real((nowMillis - entry.lastMillis()) / 1_000.0))
+                .add("client-info", entry.client())
+                .add("entry-id", entry.id())
+                .add("timestamp-created", entry.firstMillis())
+                .add("timestamp-last-updated", entry.lastMillis())
+                .reply();
     }
 
     private static void requireAtMostOneArgument(Execution execution) {

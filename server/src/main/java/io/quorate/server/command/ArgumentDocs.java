@@ -59,7 +59,6 @@ record ArgumentDocs(
         return fields.reply();
     }
 
-
     private static ArgumentDocs word(String token) {
         return new ArgumentDocs(
                 token.toLowerCase(Locale.ROOT), "pure-token", token, false, false, false, -1, List.of());

@@ -16,7 +16,6 @@ final class Arguments {
         return new String(argument, StandardCharsets.UTF_8);
     }
 
-
     /// @param error reply to the client if the argument is not a 64-bit number
     static long integer(Execution execution, int place, String error) {
         String text = text(execution, place);
@@ -26,11 +25,13 @@ final class Arguments {
         } catch (NumberFormatException _) {
             // Refused below.
         }
-        throw new Refusal(error); }
+        throw new Refusal(error);
+    }
 
- /// A time-out in milliseconds, 0 or more.
- static long timeout(Execution execution, int place) {
- long millis = integer(execution, place, "ERR timeout is not an integer or out of range");
- if (millis < 0) throw new Refusal("ERR timeout is negative");
- return millis; }
+    /// A time-out in milliseconds, 0 or more.
+    static long timeout(Execution execution, int place) {
+        long millis = integer(execution, place, "ERR timeout is not an integer or out of range");
+        if (millis < 0) throw new Refusal("ERR timeout is negative");
+        return millis;
+    }
 }

@@ -42,8 +42,6 @@ record BackupCommand(Host host) {
     /// An address of any store, which must not become a folder with a colon in its name.
     private static final Pattern ADDRESS = Pattern.compile("(?s)[A-Za-z][A-Za-z0-9+.-]*:/.*");
 
-
-
     Command command() {
         return Command.named("backup")
                 .group("server")

@@ -90,8 +90,6 @@ record ClientCommands(Host host) {
             Stop the current client pause, resuming traffic.\
         """;
 
-
-
     Command command() {
         var tracking = new TrackingCommands(host);
         return Command.named("client")
@@ -330,8 +328,7 @@ record ClientCommands(Host host) {
             if (found == null) return killElsewhere(execution);
             return kill(execution, self, List.of(found)) ? new Reply.Closing(Reply.OK) : Reply.OK;
         }
-        var filter = ClientFilter.parse(
-                execution, host.users().accounts());
+        var filter = ClientFilter.parse(execution, host.users().accounts());
         Optional<Reply> elsewhere = filter.id().flatMap(id -> ClientNodes.passOn(host, execution, id));
         if (elsewhere.isPresent()) return elsewhere.get();
         List<ClientConnection> found = host.clients().node().list().stream()

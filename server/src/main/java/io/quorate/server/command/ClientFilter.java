@@ -23,7 +23,7 @@ final class ClientFilter {
     private ClientFilter() {}
 
     /// @throws Refusal if the arguments behind `KILL` are not pairs of a filter name and a value
-    static ClientFilter parse(Execution execution,  Accounts accounts) {
+    static ClientFilter parse(Execution execution, Accounts accounts) {
         var filter = new ClientFilter();
         for (int i = 2; i < execution.count(); i += 2) {
             if (i + 1 == execution.count()) throw new Refusal(Errors.SYNTAX);
@@ -32,7 +32,7 @@ final class ClientFilter {
         return filter;
     }
 
-    private void add(Execution execution, int place,  Accounts accounts) {
+    private void add(Execution execution, int place, Accounts accounts) {
         String value = Arguments.text(execution, place + 1);
         String name = Arguments.text(execution, place).toUpperCase(Locale.ROOT);
         switch (name) {

@@ -21,8 +21,6 @@ record ClocksCommand(Host host) {
     /// The name of a single node that was given none.
     private static final String UNNAMED = "this node";
 
-
-
     Command command() {
         return Command.named("clocks")
                 .arity(1)

@@ -33,7 +33,17 @@ final class ClocksReply {
     }
 
     Reply reply() {
-        return new Fields().add("findings", Reply.array(findings().stream().map(Reply::bulk).toList())).add("max-clock-skew-ms", allowedMillis).add("nodes", named(_ -> true)).add("probably-wrong", named(wrong::contains)).add("silent", named(table::isSilent)).add("older", Reply.EMPTY_ARRAY).add("offsets", offsets()).reply();
+        return new Fields()
+                .add(
+                        "findings",
+                        Reply.array(findings().stream().map(Reply::bulk).toList()))
+                .add("max-clock-skew-ms", allowedMillis)
+                .add("nodes", named(_ -> true))
+                .add("probably-wrong", named(wrong::contains))
+                .add("silent", named(table::isSilent))
+                .add("older", Reply.EMPTY_ARRAY)
+                .add("offsets", offsets())
+                .reply();
     }
 
     private long allowedMicros() {
@@ -55,7 +65,16 @@ final class ClocksReply {
 
     private Reply offset(NodeId from, NodeId to, ClockReading reading) {
         Optional<ClockReading.Drift> drift = reading.drift();
-        return new Fields().add("from", names.apply(from)).add("to", names.apply(to)).add("offset-us", reading.offsetMicros()).add("error-us", reading.errorMicros()).add("drift-ppm", drift.map(its -> Reply.integer(its.ppm())).orElse(Reply.NULL)).add("drift-error-ppm", drift.map(its -> Reply.integer(its.errorPpm())).orElse(Reply.NULL)).reply();
+        return new Fields()
+                .add("from", names.apply(from))
+                .add("to", names.apply(to))
+                .add("offset-us", reading.offsetMicros())
+                .add("error-us", reading.errorMicros())
+                .add("drift-ppm", drift.map(its -> Reply.integer(its.ppm())).orElse(Reply.NULL))
+                .add(
+                        "drift-error-ppm",
+                        drift.map(its -> Reply.integer(its.errorPpm())).orElse(Reply.NULL))
+                .reply();
     }
 
     private List<String> findings() {

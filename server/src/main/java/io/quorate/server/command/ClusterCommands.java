@@ -94,8 +94,6 @@ record ClusterCommands(Host host) {
     /// Subcommands whose reply from a node never changes.
     private static final List<String> SETTLED = List.of("keyslot", "myid");
 
-
-
     List<Command> commands() {
         Command.Declaration cluster = Command.named("cluster")
                 .arity(-2)
@@ -318,8 +316,16 @@ record ClusterCommands(Host host) {
                         .forClusterClients(isTls)
                         .ifPresent(direct -> fields.add(isTls ? "tls-port" : "port", direct.port()));
             }
-            Reply node = fields.add("ip", address).add("endpoint", address).add("role", "master").add("replication-offset", 0).add("health", topology.suspects(place) ? "fail" : "online").reply();
-            all.add(new Fields().add("slots", Reply.array(slots)).add("nodes", Reply.array(List.of(node))).reply());
+            Reply node = fields.add("ip", address)
+                    .add("endpoint", address)
+                    .add("role", "master")
+                    .add("replication-offset", 0)
+                    .add("health", topology.suspects(place) ? "fail" : "online")
+                    .reply();
+            all.add(new Fields()
+                    .add("slots", Reply.array(slots))
+                    .add("nodes", Reply.array(List.of(node)))
+                    .reply());
         }
         return Reply.array(all);
     }
@@ -364,7 +370,14 @@ record ClusterCommands(Host host) {
     }
 
     private static Reply link(String direction, Place place, Instant since, long waitingBytes) {
-        return new Fields().add("direction", direction).add("node", place.id()).add("create-time", since.toEpochMilli()).add("events", direction.equals("to") ? "w" : "r").add("send-buffer-allocated", waitingBytes).add("send-buffer-used", waitingBytes).reply();
+        return new Fields()
+                .add("direction", direction)
+                .add("node", place.id())
+                .add("create-time", since.toEpochMilli())
+                .add("events", direction.equals("to") ? "w" : "r")
+                .add("send-buffer-allocated", waitingBytes)
+                .add("send-buffer-used", waitingBytes)
+                .reply();
     }
 
     private static int slotCount(Stream<Run> runs) {

@@ -44,8 +44,6 @@ record CommandCommands(Host host) {
             Return the keys and the access flags from a full Redis command.\
         """;
 
-
-
     Command command() {
         return Command.named("command")
                 .arity(-1)
@@ -107,8 +105,8 @@ record CommandCommands(Host host) {
 
     private Reply info(Execution execution) {
         if (execution.count() == 2) {
- return Reply.array(all().stream().map(CommandEntry::info).toList());
-}
+            return Reply.array(all().stream().map(CommandEntry::info).toList());
+        }
         List<Reply> replies = new ArrayList<>();
         for (int i = 2; i < execution.count(); i++) {
             Command command = find(execution.argument(i));

@@ -54,14 +54,17 @@ final class CommandEntry {
         parts.add("flags", uses(range.uses()));
         switch (range.search()) {
             case KeyRange.Search.Regular _ -> {
- parts.add("begin_search", atIndex(range.first()));
- // The last key's position is relative to the first one, unless it counts from the end.
- long last = range.last() < 0 ? range.last() : range.last() - range.first();
- parts.add("find_keys", inRange(last, range.step(), 0));
-}
+                parts.add("begin_search", atIndex(range.first()));
+                // The last key's position is relative to the first one, unless it counts from the end.
+                long last = range.last() < 0 ? range.last() : range.last() - range.first();
+                parts.add("find_keys", inRange(last, range.step(), 0));
+            }
             case KeyRange.Search.Counted(int countPlace) -> {
                 parts.add("begin_search", atIndex(countPlace));
- Fields count = new Fields().add("keynumidx", 0).add("firstkey", range.first() - countPlace).add("keystep", range.step());
+                Fields count = new Fields()
+                        .add("keynumidx", 0)
+                        .add("firstkey", range.first() - countPlace)
+                        .add("keystep", range.step());
                 parts.add("find_keys", typed("keynum", count));
             }
             case KeyRange.Search.Keyword(String word, int from, int part) -> {
@@ -78,14 +81,17 @@ final class CommandEntry {
     }
 
     private static Reply atIndex(int place) {
- return typed("index", new Fields().add("index", place)); }
+        return typed("index", new Fields().add("index", place));
+    }
 
- private static Reply inRange(long last, int step, int limit) {
- return typed("range", new Fields().add("lastkey", last).add("keystep", step).add("limit", limit)); }
-
+    private static Reply inRange(long last, int step, int limit) {
+        return typed(
+                "range", new Fields().add("lastkey", last).add("keystep", step).add("limit", limit));
+    }
 
     private static Reply typed(String type, Fields specification) {
- return new Fields().add("type", type).add("spec", specification.reply()).reply(); }
+        return new Fields().add("type", type).add("spec", specification.reply()).reply();
+    }
 
     /// The ways in which a command uses its keys, as a set of words.
     static Reply uses(Set<KeyRange.Use> uses) {
@@ -123,5 +129,4 @@ final class CommandEntry {
         for (String word : words) replies.add(new Reply.Simple(word));
         return new Reply.Members(replies);
     }
-
 }

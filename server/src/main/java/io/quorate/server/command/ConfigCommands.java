@@ -54,8 +54,6 @@ record ConfigCommands(Host host) {
             Rewrite the configuration file with the current configuration.\
         """;
 
-
-
     Command command() {
         return Command.named("config")
                 .arity(-2)

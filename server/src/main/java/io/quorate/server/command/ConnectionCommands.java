@@ -34,8 +34,6 @@ record ConnectionCommands(Host host) {
 
     private static final int PROTOCOL_MAX = 3;
 
-
-
     List<Command> commands() {
         return List.of(
                 named("hello")
@@ -163,23 +161,26 @@ record ConnectionCommands(Host host) {
     /// @param place index of the password among the arguments
     /// @throws Refusal `WRONGPASS` if the login is wrong or the user is off; another error for a limit
     private User logIn(Execution execution, String name, int place) {
- ClientConnection client = ClientConnection.of(execution.caller());
- Guard guard = host.facts().guard();
- Origin origin = client.state().origin();
- Guard.Verdict verdict = guard.check(host.users().accounts(), origin, Audit.Via.CLIENT, name, execution.argument(place));
- if (verdict instanceof Guard.Verdict.TooEarly early) throw new Refusal(early.error());
- if (verdict instanceof Guard.Verdict.Accepted(Account account)) {
- String full = account.user().equals(client.user()) ? null : host.clients().entrance().userRefusal(origin, account.user());
- if (full != null) throw new Refusal(full);
- guard.audit().login(origin, Audit.Via.CLIENT, name);
- return account.user();
- }
- if (host.clients().mayLogMisuse()) {
- NodeLog.warn("client.wrong-password", "id", client.id(), "address", origin.address());
- }
- host.denials().refusedLogin(client, name, Arguments.text(execution, 0));
- throw new Refusal(WRONG_PASSWORD);
- }
+        ClientConnection client = ClientConnection.of(execution.caller());
+        Guard guard = host.facts().guard();
+        Origin origin = client.state().origin();
+        Guard.Verdict verdict =
+                guard.check(host.users().accounts(), origin, Audit.Via.CLIENT, name, execution.argument(place));
+        if (verdict instanceof Guard.Verdict.TooEarly early) throw new Refusal(early.error());
+        if (verdict instanceof Guard.Verdict.Accepted(Account account)) {
+            String full = account.user().equals(client.user())
+                    ? null
+                    : host.clients().entrance().userRefusal(origin, account.user());
+            if (full != null) throw new Refusal(full);
+            guard.audit().login(origin, Audit.Via.CLIENT, name);
+            return account.user();
+        }
+        if (host.clients().mayLogMisuse()) {
+            NodeLog.warn("client.wrong-password", "id", client.id(), "address", origin.address());
+        }
+        host.denials().refusedLogin(client, name, Arguments.text(execution, 0));
+        throw new Refusal(WRONG_PASSWORD);
+    }
 
     private static Reply ping(Execution execution) {
         if (execution.count() <= 2 && ClientConnection.isOnlySubscriber(execution.caller())) {

@@ -14,8 +14,6 @@ import java.nio.charset.StandardCharsets;
 /// Records the commands and logins that this node refuses.
 public record Denials(Host host, DenialLog log) implements Authorizer.Listener {
 
-
-
     @Override
     public void denied(Connection connection, Denial denial, Denial.Context context) {
         var event = new DenialLog.Event(denial.reason().printed(), context.printed(), denial.object(), denial.user());

@@ -28,14 +28,13 @@ import java.util.function.Supplier;
 ///
 /// @param reason gives the reason why the node does not serve yet
 /// @param stop stops the node
-public record EarlyCommands(Users users, Facts facts, Supplier<String> reason, Runnable stop) implements EarlyClient.Service {
+public record EarlyCommands(Users users, Facts facts, Supplier<String> reason, Runnable stop)
+        implements EarlyClient.Service {
     private static final Reply NOAUTH = Reply.error("NOAUTH Authentication required.");
     private static final Reply USERS_UNKNOWN = Reply.error(
             "LOADING this node does not know the users of its cluster yet (it needs a majority of the nodes;"
                     + " its log says what it waits for)");
     private static final Reply LATE = Reply.error("LOADING this request began while the node was starting");
-
-
 
     @Override
     public User firstUser() {
@@ -144,7 +143,8 @@ public record EarlyCommands(Users users, Facts facts, Supplier<String> reason, R
 
     /// @param count the number of words, of which the last two are an attribute and its value
     private static Reply note(EarlyClient client, byte[][] request, int count) {
-        boolean isTaken = request.length == count && client.set(word(request, count - 2), Arguments.text(request[count - 1]));
+        boolean isTaken =
+                request.length == count && client.set(word(request, count - 2), Arguments.text(request[count - 1]));
         return isTaken ? Reply.OK : Reply.error(Errors.SYNTAX);
     }
 
@@ -230,5 +230,4 @@ public record EarlyCommands(Users users, Facts facts, Supplier<String> reason, R
     private static String word(byte[][] request, int place) {
         return Arguments.text(request[place]).toUpperCase(Locale.ROOT);
     }
-
 }

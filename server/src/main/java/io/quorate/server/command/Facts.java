@@ -31,7 +31,13 @@ public final class Facts {
 
     private final List<Supplier<List<String>>> alarmSources = new CopyOnWriteArrayList<>();
 
-    public Facts(Supplier<Vitals> vitals, String transport, Ports ports, Credentials credentials, Handshakes handshakes, Guard guard) {
+    public Facts(
+            Supplier<Vitals> vitals,
+            String transport,
+            Ports ports,
+            Credentials credentials,
+            Handshakes handshakes,
+            Guard guard) {
         this.guard = guard;
         this.vitals = vitals;
         this.transport = transport;
@@ -119,12 +125,10 @@ public final class Facts {
         return PooledByteBufAllocator.DEFAULT.metric().usedDirectMemory();
     }
 
-
-
-
-
     /// Memory, disk and store, at most a second old.
-    public Vitals vitals() { return vitals.get(); }
+    public Vitals vitals() {
+        return vitals.get();
+    }
 
     /// Processor time of the process, in user mode and in the kernel, in nanoseconds.
     public long processorNanos() {
@@ -134,7 +138,6 @@ public final class Facts {
                 .orElse(Duration.ZERO)
                 .toNanos();
     }
-
 
     /// Adds a source of alarms, which any thread may ask.
     public void alsoWarn(Supplier<List<String>> source) {

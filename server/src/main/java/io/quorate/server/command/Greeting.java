@@ -30,5 +30,4 @@ final class Greeting {
     static String availabilityZone(Configuration configuration) {
         return configuration.has(Keys.ZONE) ? configuration.get(Keys.ZONE) : "";
     }
-
 }

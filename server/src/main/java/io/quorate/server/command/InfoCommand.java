@@ -15,7 +15,6 @@ import java.util.Set;
 /// `INFO`: facts about the node, in sections of `name:value` lines, for clients, exporters and people.
 record InfoCommand(Host host) {
 
-
     Command command() {
         return Command.named("info")
                 .arity(-1)

@@ -46,8 +46,6 @@ record InfoSections(Host host, Totals all) {
 
     private static final double[] PERCENTILES = {50, 99, 99.9};
 
-
-
     /// A section with its heading; every line has a line end.
     ///
     /// @param mode mode of the port that the client uses

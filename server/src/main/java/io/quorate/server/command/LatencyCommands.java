@@ -40,8 +40,6 @@ record LatencyCommands(Host host) {
             If no commands are specified then all histograms are replied.\
         """;
 
-
-
     Command command() {
         return Command.named("latency")
                 .arity(-2)
@@ -158,6 +156,9 @@ record LatencyCommands(Host host) {
             buckets.add(Reply.integer(LatencyBuckets.upperMicros(bucket)));
             buckets.add(Reply.integer(seen));
         }
-        return new Fields().add("calls", latency.count()).add("histogram_usec", new Reply.Pairs(buckets)).reply();
+        return new Fields()
+                .add("calls", latency.count())
+                .add("histogram_usec", new Reply.Pairs(buckets))
+                .reply();
     }
 }

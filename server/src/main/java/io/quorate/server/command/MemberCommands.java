@@ -20,8 +20,6 @@ record MemberCommands(Host host) {
     private static final String ALONE =
             "ERR this node does not belong to a cluster: start it with --join, see docs/operate/operations.md";
 
-
-
     /// The container and its subcommands.
     Command command() {
         return Command.named("node")

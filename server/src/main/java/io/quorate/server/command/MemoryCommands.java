@@ -28,7 +28,6 @@ record MemoryCommands(Host host) {
             Return the bytes that <key> and its value take in the store.\
         """;
 
-
     Command command() {
         return Command.named("memory")
                 .arity(-2)

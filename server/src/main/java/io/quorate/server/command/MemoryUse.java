@@ -12,14 +12,15 @@ import io.quorate.core.table.TableName;
 record MemoryUse(long usedBytes, long peakBytes, long datasetBytes, long processBytes, long residentBytes) {
     static MemoryUse of(Host host, Totals all) {
         Facts facts = host.facts();
+        long resident = facts.vitals().residentBytes();
         long process = facts.heapBytes() + facts.bufferBytes() + facts.vitals().storeBytes();
         if (!new MaxMemory(host).capacity().isBounded()) {
             long peak = Math.max(process, facts.heapBytesMax());
-            return new MemoryUse(process, peak, all.rows().overlayBytes(), process, facts.vitals().residentBytes());
+            return new MemoryUse(process, peak, all.rows().overlayBytes(), process, resident);
         }
         Caches caches = host.shard().caches();
         long used = caches.usedBytes(TableName.DEFAULT);
-        return new MemoryUse(used, caches.peakBytes(TableName.DEFAULT), used, process, facts.vitals().residentBytes());
+        return new MemoryUse(used, caches.peakBytes(TableName.DEFAULT), used, process, resident);
     }
 
     double fragmentation() {

@@ -15,7 +15,6 @@ import io.quorate.server.net.ClientConnection;
 /// `MONITOR`: shows a client the requests of all clients of its node, until `RESET` or the end of the connection.
 record MonitorCommand(Host host) {
 
-
     Command command() {
         return Command.named("monitor")
                 .arity(1)

@@ -44,8 +44,6 @@ record PublishCommands(Host host) {
             Return the number of subscribers for the specified shard level channel(s)\
         """;
 
-
-
     private Exchange exchange() {
         return host.clients().exchange();
     }

@@ -162,7 +162,11 @@ record SentinelCommands(Host host) {
 
     private Reply master(Execution execution, String name) {
         int otherCount = others(execution).size();
-        return state(name, master(execution), "master").add("num-slaves", "0").add("num-other-sentinels", Integer.toString(otherCount)).add("quorum", Integer.toString((otherCount + 1) / 2 + 1)).reply();
+        return state(name, master(execution), "master")
+                .add("num-slaves", "0")
+                .add("num-other-sentinels", Integer.toString(otherCount))
+                .add("quorum", Integer.toString((otherCount + 1) / 2 + 1))
+                .reply();
     }
 
     private boolean isOnOwnPort(Execution execution) {
@@ -173,11 +177,18 @@ record SentinelCommands(Host host) {
     private Reply sentinels(Execution execution) {
         if (isOnOwnPort(execution)) return Reply.EMPTY_ARRAY;
         return Reply.array(others(execution).stream()
-                .map(other -> state(other.id(), other, "sentinel").reply()).toList());
+                .map(other -> state(other.id(), other, "sentinel").reply())
+                .toList());
     }
 
     private static Fields state(String name, Server server, String role) {
- return new Fields().add("name", name).add("ip", server.address().host()).add("port", Integer.toString(server.address().port())).add("runid", server.id()).add("flags", server.isDown() ? "s_down," + role + ",disconnected" : role).add("role-reported", role);
+        return new Fields()
+                .add("name", name)
+                .add("ip", server.address().host())
+                .add("port", Integer.toString(server.address().port()))
+                .add("runid", server.id())
+                .add("flags", server.isDown() ? "s_down," + role + ",disconnected" : role)
+                .add("role-reported", role);
     }
 
     private Reply checkQuorum(Execution execution) {

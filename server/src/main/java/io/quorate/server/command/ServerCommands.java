@@ -33,7 +33,6 @@ import java.util.Locale;
 /// `TIME ROLE LASTSAVE SAVE BGSAVE WAIT WAITAOF MODULE SHUTDOWN`.
 record ServerCommands(Host host) {
 
-
     List<Command> commands() {
         return List.of(
                 named("time")

@@ -30,8 +30,6 @@ record SlowLogCommands(Host host) {
             Reset the slowlog.\
         """;
 
-
-
     Command command() {
         return Command.named("slowlog")
                 .arity(-2)

@@ -55,7 +55,12 @@ public final class StoreCheckpoints {
         isRunning = false;
         lastDurationMillis = System.currentTimeMillis() - startedMillis;
         hasFailed = !(outcome instanceof OrderedStore.Outcome.Done);
- if (hasFailed) { NodeLog.warn("checkpoint.failed", "outcome", outcome); } else { flushedLsn = Math.max(flushedLsn, lsn); doneCount++; }
+        if (hasFailed) {
+            NodeLog.warn("checkpoint.failed", "outcome", outcome);
+        } else {
+            flushedLsn = Math.max(flushedLsn, lsn);
+            doneCount++;
+        }
         List<Consumer<OrderedStore.Outcome>> told = List.copyOf(waiting);
         waiting.clear();
         for (Consumer<OrderedStore.Outcome> then : told) then.accept(outcome);
@@ -86,5 +91,7 @@ public final class StoreCheckpoints {
     }
 
     /// True if the last checkpoint has failed.
-    public boolean hasFailed() { return hasFailed; }
+    public boolean hasFailed() {
+        return hasFailed;
+    }
 }

@@ -20,8 +20,6 @@ import java.util.function.Function;
 record TrackingCommands(Host host) {
     private static final byte[] EVERYTHING = {};
 
-
-
     Command tracking() {
         return ClientCommands.own(
                         "tracking", -3, "6.0.0", "Controls server-assisted client-side caching for the connection.")
@@ -215,6 +213,10 @@ record TrackingCommands(Host host) {
             if (cache.isRedirectionBroken()) flags.add("broken_redirect");
         }
         Function<String, Reply> word = Reply::bulk;
-        return new Fields().add("flags", new Reply.Members(flags.stream().map(word).toList())).add("redirect", mode == null ? -1 : mode.redirection()).add("prefixes", mode == null ? Reply.EMPTY_ARRAY : Reply.bulks(mode.prefixes())).reply();
+        return new Fields()
+                .add("flags", new Reply.Members(flags.stream().map(word).toList()))
+                .add("redirect", mode == null ? -1 : mode.redirection())
+                .add("prefixes", mode == null ? Reply.EMPTY_ARRAY : Reply.bulks(mode.prefixes()))
+                .reply();
     }
 }

@@ -28,8 +28,6 @@ record UserChanges(Host host) {
             + " to specify users via the ACL SETUSER command and then issue a CONFIG REWRITE (assuming you have a Redis"
             + " configuration file set) in order to store users in the Redis configuration.";
 
-
-
     /// Changes the users. A client that removes its own user gets the reply before its connection ends.
     ///
     /// @param edit a pure function, which may throw [Refusal]; in a cluster it may run several times

@@ -16,6 +16,8 @@ public final class TlsKeys {
         OPTIONAL
     }
 
+    static final KeyGroup KEYS = new KeyGroup();
+
     private static final List<String> VERSIONS = List.of("TLSv1.2", "TLSv1.3");
 
     public static final Key<Long> PORT = port("tls-port", -1, """
@@ -37,18 +39,18 @@ public final class TlsKeys {
     public static final Key<String> KEY_FILE = file("tls-key-file", """
         The private key of that certificate in PEM: RSA, EC or EdDSA. Empty: the key is in `tls-cert-file`.\
         """);
-    public static final Key<String> KEY_FILE_PASS =
-            new Key<>("tls-key-file-pass", new Text("a password"), "", true, true, "Password of an encrypted key.");
-    public static final Key<String> KEY_FILE_PASS_FILE = SecretFiles.keyOf(KEY_FILE_PASS);
+    public static final Key<String> KEY_FILE_PASS = KEYS.add(
+            new Key<>("tls-key-file-pass", new Text("a password"), "", true, true, "Password of an encrypted key."));
+    public static final Key<String> KEY_FILE_PASS_FILE = KEYS.add(SecretFiles.keyOf(KEY_FILE_PASS));
     public static final Key<String> CA_CERT_FILE = file("tls-ca-cert-file", """
         The authorities whose certificates are accepted from clients and other nodes, in PEM.\
         """);
     public static final Key<AuthClients> AUTH_CLIENTS =
-            new Key<>("tls-auth-clients", new Choice<>(AuthClients.class), AuthClients.YES, true, false, """
+            KEYS.live("tls-auth-clients", new Choice<>(AuthClients.class), AuthClients.YES, """
                 Whether a client with TLS must show a certificate of an authority in `tls-ca-cert-file`. `optional`: \
                 a certificate is checked if the client shows one.\
                 """);
-    public static final Key<String> PROTOCOLS = new Key<>("tls-protocols", new Text("versions"), "", true, false, """
+    public static final Key<String> PROTOCOLS = KEYS.live("tls-protocols", new Text("versions"), "", """
         Accepted versions of TLS, separated by spaces: `TLSv1.2`, `TLSv1.3`. Empty: both.\
         """);
 
@@ -56,18 +58,7 @@ public final class TlsKeys {
 
     /// All keys of TLS, in the order of the manual.
     public static List<Key<?>> all() {
-        return List.of(
-                PORT,
-                DIRECT_PORT,
-                SENTINEL_PORT,
-                ADMIN_PORT,
-                CERT_FILE,
-                KEY_FILE,
-                KEY_FILE_PASS,
-                KEY_FILE_PASS_FILE,
-                CA_CERT_FILE,
-                AUTH_CLIENTS,
-                PROTOCOLS);
+        return KEYS.all();
     }
 
     /// The versions that `tls-protocols` names, as the JDK spells them.
@@ -89,10 +80,10 @@ public final class TlsKeys {
     }
 
     private static Key<Long> port(String name, long byDefault, String about) {
-        return new Key<>(name, new Count(Ports.NONE, Ports.MAX), byDefault, false, false, about);
+        return KEYS.fixed(name, new Count(Ports.NONE, Ports.MAX), byDefault, about);
     }
 
     private static Key<String> file(String name, String about) {
-        return new Key<>(name, new Text("a file"), "", true, false, about);
+        return KEYS.live(name, new Text("a file"), "", about);
     }
 }

@@ -42,11 +42,7 @@ public final class ConsoleApi {
     /// The parts of the node.
     ///
     /// @param cluster empty for a single node
-    public record Parts(
-            Host host,
-            ShardEnv env,
-            TableCatalog tables,
-            Optional<ClusterNode> cluster) {}
+    public record Parts(Host host, ShardEnv env, TableCatalog tables, Optional<ClusterNode> cluster) {}
 
     /// An answer with its status of HTTP.
     public record Answer(int status, Json body) {

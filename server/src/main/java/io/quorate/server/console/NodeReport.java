@@ -108,7 +108,7 @@ record NodeReport(
         List<Lag> lags = new ArrayList<>();
         cluster.node().metadata().placements().forEach((id, state) -> {
             Reign reign = cluster.reignOf(id, state).orElse(null);
- if (reign == null) return;
+            if (reign == null) return;
             for (NodeId follower : state.copies()) {
                 long entries = follower.equals(cluster.self()) ? 0 : reign.lagEntries(follower);
                 if (entries > 0) lags.add(new Lag(id.code(), follower, entries));

@@ -8,7 +8,6 @@ import java.util.function.BooleanSupplier;
 /// Counts and logs the clients that are disconnected for a fault, their own or the node's.
 record Disconnections(Traffic traffic, BooleanSupplier mayLogMisuse) {
 
-
     void protocolError(ClientConnection client, ProtocolException wrong) {
         traffic.closed(Traffic.Closed.PROTOCOL_ERROR);
         if (!mayLogMisuse.getAsBoolean()) return;

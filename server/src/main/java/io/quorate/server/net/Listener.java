@@ -80,17 +80,19 @@ public final class Listener {
                 .newPort(loop)
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.SO_BACKLOG, configuration.count(Keys.TCP_BACKLOG))
-                
                 .childOption(
                         ChannelOption.RECVBUF_ALLOCATOR,
                         new AdaptiveRecvByteBufAllocator(READ_BYTES_AT_LEAST, READ_BYTES_AT_FIRST, Input.CAPACITY))
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, FULL)
                 .childOption(ChannelOption.TCP_NODELAY, true)
-                .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                ;
+                .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         bootstrap.handler(new Dealer(bootstrap.config()));
         var address = new InetSocketAddress(configuration.get(Keys.HOST), port.number());
-        channel = Transport.bind(bootstrap, address, child -> { Door door = child.attr(DOOR).get(); keepAlive(child, door, transport.isEpoll()); begin(child, door); });
+        channel = Transport.bind(bootstrap, address, child -> {
+            Door door = child.attr(DOOR).get();
+            keepAlive(child, door, transport.isEpoll());
+            begin(child, door);
+        });
     }
 
     /// Opens the port and waits until it is open. Clients that connect wait until [#accept].

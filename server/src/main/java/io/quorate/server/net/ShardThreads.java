@@ -63,7 +63,14 @@ public final class ShardThreads {
 
     /// Wraps a task so that it reports its exception, which an event loop would swallow.
     public static Runnable guarded(Runnable task, Consumer<Throwable> bugs) {
- return () -> { try { task.run(); } catch (RuntimeException bug) { bugs.accept(bug); } }; }
+        return () -> {
+            try {
+                task.run();
+            } catch (RuntimeException bug) {
+                bugs.accept(bug);
+            }
+        };
+    }
 
     // ---- Mail ----
 

@@ -48,7 +48,11 @@ public record Transport(
 
     /// The beginning of a listening port.
     public ServerBootstrap newPort(EventLoopGroup loop) {
-        ServerBootstrap port = new ServerBootstrap().group(loop, loop).channel(serverChannel).option(ChannelOption.SO_REUSEADDR, true).childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT);
+        ServerBootstrap port = new ServerBootstrap()
+                .group(loop, loop)
+                .channel(serverChannel)
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT);
         return isEpoll() ? port.option(ChannelOption.RECVBUF_ALLOCATOR, new AcceptBatches()) : port;
     }
 
@@ -56,13 +60,18 @@ public record Transport(
     ///
     /// @param begin adds the handlers of each accepted connection
     /// @throws IOException if the address cannot be opened
-    public static Channel bind(ServerBootstrap port, InetSocketAddress address, Consumer<Channel> begin) throws IOException {
- port.childHandler(new ChannelInitializer<>() {
- @Override
- protected void initChannel(Channel child) { begin.accept(child); } });
- ChannelFuture bound = port.bind(address).awaitUninterruptibly();
- if (!bound.isSuccess()) throw new IOException(bound.cause().getMessage(), bound.cause());
- return bound.channel(); }
+    public static Channel bind(ServerBootstrap port, InetSocketAddress address, Consumer<Channel> begin)
+            throws IOException {
+        port.childHandler(new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel child) {
+                begin.accept(child);
+            }
+        });
+        ChannelFuture bound = port.bind(address).awaitUninterruptibly();
+        if (!bound.isSuccess()) throw new IOException(bound.cause().getMessage(), bound.cause());
+        return bound.channel();
+    }
 
     /// A group with one thread, for a shard.
     public EventLoopGroup newGroup(String threadName) {

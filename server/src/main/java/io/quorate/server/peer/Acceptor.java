@@ -27,16 +27,16 @@ final class Acceptor {
         var port = transport
                 .newPort(loop)
                 .option(ChannelOption.AUTO_READ, false)
-                
                 .childOption(
                         ChannelOption.RECVBUF_ALLOCATOR,
                         new AdaptiveRecvByteBufAllocator(READ_BYTES_AT_LEAST, READ_BYTES_AT_FIRST, READ_BYTES_MAX))
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, Dialler.FULL)
-                .childOption(ChannelOption.TCP_NODELAY, true)
-                ;
- channel = Transport.bind(port, address, child -> { if (connections == null) throw new IllegalStateException("a connection arrived before the start"); child.pipeline().addLast(connections.get()); });
+                .childOption(ChannelOption.TCP_NODELAY, true);
+        channel = Transport.bind(port, address, child -> {
+            if (connections == null) throw new IllegalStateException("a connection arrived before the start");
+            child.pipeline().addLast(connections.get());
+        });
     }
-
 
     /// Begins to accept connections. On the loop.
     ///

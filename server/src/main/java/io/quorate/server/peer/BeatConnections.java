@@ -175,5 +175,4 @@ final class BeatConnections implements PeerSender {
             bugs.accept(thrown);
         }
     }
-
 }

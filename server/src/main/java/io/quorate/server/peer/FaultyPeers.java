@@ -86,7 +86,9 @@ public final class FaultyPeers implements PeerSender {
         Kept first = faults.kept.peek();
         if (first == null) return;
         loop.schedule(
-                ShardThreads.guarded(() -> release(to, faults), bugs), first.dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+                ShardThreads.guarded(() -> release(to, faults), bugs),
+                first.dueNanos - System.nanoTime(),
+                TimeUnit.NANOSECONDS);
     }
 
     private synchronized void release(NodeId to, Faults faults) {
@@ -99,7 +101,6 @@ public final class FaultyPeers implements PeerSender {
         }
         releaseWhenDue(to, faults);
     }
-
 
     /// Wraps a listener, so that it receives only frames that pass.
     PeerListener over(PeerListener told) {

@@ -95,7 +95,7 @@ final class PeerLog {
         Long before = said.get(what);
         if (before != null && now - before < REPEAT_NANOS) return false;
         said.put(what, now);
- if (said.size() > SAID_MAX) said.pollFirstEntry();
+        if (said.size() > SAID_MAX) said.pollFirstEntry();
         return true;
     }
 }

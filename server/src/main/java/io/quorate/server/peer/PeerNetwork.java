@@ -126,7 +126,8 @@ public final class PeerNetwork implements PeerSender {
                 dialling,
                 new KnownPeers(told, witness, dialling, log, config.limits().connectionsMax()));
         acceptor.accept(() -> open(PeerConnection.Role.ACCEPTOR));
-        loop.scheduleWithFixedDelay(ShardThreads.guarded(this::tick, bugs), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        loop.scheduleWithFixedDelay(
+                ShardThreads.guarded(this::tick, bugs), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /// The random number of this process. Any thread may call.
@@ -328,7 +329,6 @@ public final class PeerNetwork implements PeerSender {
         now.clear();
         spare = now;
     }
-
 
     /// Callbacks of the connections and of the dialling.
     private final class ConnectionOwner implements PeerConnection.Owner, Dialling.Owner {

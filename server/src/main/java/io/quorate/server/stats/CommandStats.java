@@ -44,7 +44,6 @@ public final class CommandStats {
 
     private long total;
 
-
     /// Counts a run, also one within a transaction or a script.
     @SuppressWarnings("ReferenceEquality") // as in #byCommand
     public void ran(Command command, long nanos, boolean hasFailed) {
@@ -62,7 +61,6 @@ public final class CommandStats {
     public long total() {
         return total;
     }
-
 
     /// The commands that have run, ordered by name.
     public List<Runs> all() {

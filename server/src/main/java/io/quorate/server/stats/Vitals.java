@@ -23,7 +23,10 @@ public record Vitals(long residentBytes, long machineBytes, long diskFreeBytes, 
     }
 
     /// Memory of the store outside the heap, in bytes.
-    public long storeBytes() { return store.map(its -> its.blockCacheBytes() + its.indexBytes() + its.writeBufferBytes()).orElse(0L); }
+    public long storeBytes() {
+        return store.map(its -> its.blockCacheBytes() + its.indexBytes() + its.writeBufferBytes())
+                .orElse(0L);
+    }
 
     /// Free bytes on a folder's disk. `Files.getFileStore` is slow: it reads the table of all mounts.
     private static long usableBytes(Path folder) throws IOException {

@@ -111,7 +111,6 @@ final class Attempt {
         return id;
     }
 
-
     /// Tells the leaders that several requests share the transaction.
     void share() {
         isShared = true;

@@ -27,5 +27,4 @@ public record SlotRange(int first, int count) {
     public RowKey end(int database) {
         return Key.headsOfSlot(database, first + count);
     }
-
 }
