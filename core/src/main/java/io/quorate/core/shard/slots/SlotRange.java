@@ -27,4 +27,8 @@ public record SlotRange(int first, int count) {
     public RowKey end(int database) {
         return Key.headsOfSlot(database, first + count);
     }
+
+    public boolean contains(int slot) {
+        return first <= slot && slot < first + count;
+    }
 }
