@@ -4,6 +4,7 @@ import io.quorate.core.control.bootstrap.Standing;
 import io.quorate.core.identity.ShardId;
 import io.quorate.server.cluster.ClusterNode;
 import io.quorate.server.cluster.ClusterShards;
+import io.quorate.server.command.Facts;
 import io.quorate.server.config.Keys;
 import io.quorate.server.config.MemoryPlan;
 import io.quorate.server.net.Listener;
@@ -22,14 +23,14 @@ final class ClusterStart {
     private final ClusterPorts ports;
     private final Standing standing;
     private final ShardHosts hosts;
-    private final NodeFacts facts;
+    private final Facts facts;
     private final Consumer<Throwable> bugs;
     private final ClusterShards shards;
 
     /// The shards that can take clients, by number.
     private final SortedMap<Integer, Listener.Door> doors = new TreeMap<>();
 
-    ClusterStart(ClusterPorts ports, Standing standing, ShardHosts hosts, NodeFacts facts, Consumer<Throwable> bugs) {
+    ClusterStart(ClusterPorts ports, Standing standing, ShardHosts hosts, Facts facts, Consumer<Throwable> bugs) {
         this.ports = ports;
         this.standing = standing;
         this.hosts = hosts;
@@ -57,7 +58,8 @@ final class ClusterStart {
         for (int shard = 1; shard < hosts.threads.count(); shard++) {
             int number = shard;
             Users its = users.forOtherShard();
-            ShardThreads.hand(hosts.threads.loopOf(number), () -> start(number, its, serve));
+            ShardThreads.hand(
+                    hosts.threads.loopOf(number), ShardThreads.guarded(() -> start(number, its, serve), bugs));
         }
         ShardHost first = hosts.first();
         first.start(
@@ -66,13 +68,9 @@ final class ClusterStart {
     }
 
     private void start(int number, Users users, Consumer<List<Listener.Door>> serve) {
-        try {
-            ShardHost host = make(number, users);
-            Listener.Door door = host.door(facts.moreHandshakes());
-            host.start(() -> hosts.on(ShardId.FIRST, number, _ -> open(number, door, serve)));
-        } catch (RuntimeException thrown) {
-            bugs.accept(thrown);
-        }
+        ShardHost host = make(number, users);
+        Listener.Door door = host.door(facts.moreHandshakes());
+        host.start(() -> hosts.on(ShardId.FIRST, number, _ -> open(number, door, serve)));
     }
 
     /// Clients wait for all shards, or the first of them would all be on one.

@@ -199,7 +199,8 @@ public final class Node {
         watching.lookAtQuota(() -> Objects.requireNonNull(storage).isOverQuota(), this::endForQuota);
         Guard guard = openGuard(configuration);
         handshakes.auditTo(audit, Audit.Via.CLIENT);
-        var facts = new NodeFacts(watching, transport.name(), numbers, credentials, handshakes, guard);
+        var facts = new Facts(watching::vitals, transport.name(), numbers, credentials, handshakes, guard);
+        facts.alsoWarn(watching::alarms);
         facts.alsoWarn(damage::alarms);
         cluster = ClusterPorts.open(
                         loop, transport, numbers, credentials, audit, data, this::bug, this::failFromAnyShard)
@@ -223,7 +224,7 @@ public final class Node {
         }
     }
 
-    private void run(Configuration configuration, Storage data, NodeFacts facts, Watch watching, long began) {
+    private void run(Configuration configuration, Storage data, Facts facts, Watch watching, long began) {
         ClusterPorts ports = cluster;
         if (ports == null) {
             ShardHosts alone = newHosts(withIoThreads(configuration), data, facts, watching, new WallClock());
@@ -280,7 +281,7 @@ public final class Node {
 
     /// The shards that the data are opened for, on as many threads as there are processors for them.
     private ShardHosts newHosts(
-            Configuration configuration, Storage data, NodeFacts facts, Watch watching, WallClock clock) {
+            Configuration configuration, Storage data, Facts facts, Watch watching, WallClock clock) {
         int count = data.shards().size();
         while (groups.size() < Math.min(count, Runtime.getRuntime().availableProcessors()))
             groups.add(transport.newGroup("shard"));
@@ -292,7 +293,7 @@ public final class Node {
                 configuration);
     }
 
-    private void enter(ClusterPorts ports, Standing settled, ShardHosts all, NodeFacts facts, long began) {
+    private void enter(ClusterPorts ports, Standing settled, ShardHosts all, Facts facts, long began) {
         ports.run(all.threads.count());
         var start = new ClusterStart(ports, settled, all, facts, this::bug);
         ClusterNode node = start.makeFirst(users);
@@ -518,9 +519,8 @@ public final class Node {
 
     /// The node's figures of its cluster; empty if it has none. Waits for the shard's thread.
     Optional<ClusterFigures> clusterFigures() {
-        ClusterPorts ports = cluster;
-        if (ports == null) return Optional.empty();
-        return loop.submit(() -> ports.served().map(ClusterFigures::of))
+        if (cluster == null) return Optional.empty();
+        return loop.submit(() -> clusterNode().map(ClusterFigures::of))
                 .syncUninterruptibly()
                 .getNow();
     }
@@ -650,13 +650,12 @@ public final class Node {
     }
 
     private void onLoop(Runnable task) {
-        loop.execute(() -> {
-            try {
-                task.run();
-            } catch (RuntimeException thrown) {
-                bug(thrown);
-            }
-        });
+        loop.execute(ShardThreads.guarded(task, this::bug));
+    }
+
+    /// The first shard in its cluster; empty for a single node, and until the node has joined.
+    private Optional<ClusterNode> clusterNode() {
+        return Optional.ofNullable(cluster).flatMap(ClusterPorts::served);
     }
 
     private String whatIsWaitedFor() {
@@ -701,21 +700,14 @@ public final class Node {
         public Future<MetricSnapshots> metrics() {
             ShardHosts all = hosts;
             if (all == null || loop.isShuttingDown()) return noShard();
-            return loop.submit(() -> all.first().inHalt(_ -> {
-                ClusterPorts ports = cluster;
-                return Exposition.of(
-                        all.all(),
-                        ports == null ? Optional.empty() : ports.served().map(ClusterFigures::of));
-            }));
+            return loop.submit(() -> all.first()
+                    .inHalt(_ -> Exposition.of(all.all(), clusterNode().map(ClusterFigures::of))));
         }
 
         @Override
         public Future<Optional<String>> cluster() {
             if (loop.isShuttingDown()) return noShard();
-            return loop.submit(() -> {
-                ClusterPorts ports = cluster;
-                return ports == null ? Optional.empty() : ports.served().map(ClusterView::of);
-            });
+            return loop.submit(() -> clusterNode().map(ClusterView::of));
         }
 
         @Override
@@ -731,8 +723,7 @@ public final class Node {
         public Optional<String> whyNotReady() {
             return Node.this
                     .whyNotReady()
-                    .or(() -> Optional.ofNullable(cluster)
-                            .flatMap(ClusterPorts::served)
+                    .or(() -> clusterNode()
                             .flatMap(ClusterNode::whyNotCaughtUp)
                             .map(why -> AdminServer.CATCHING_UP + why));
         }

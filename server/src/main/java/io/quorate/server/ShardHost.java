@@ -13,6 +13,8 @@ import io.quorate.core.command.catalog.DataCommands;
 import io.quorate.core.command.table.Lateness;
 import io.quorate.core.command.table.TableCommands;
 import io.quorate.core.identity.ShardId;
+import io.quorate.core.overload.AdmissionQueue;
+import io.quorate.core.rule.Rules;
 import io.quorate.core.runtime.NodeServices;
 import io.quorate.core.runtime.WholeCluster;
 import io.quorate.core.script.Libraries;
@@ -28,9 +30,9 @@ import io.quorate.core.store.OrderedStore;
 import io.quorate.core.table.TableCatalog;
 import io.quorate.core.time.LatencyBuckets;
 import io.quorate.core.tracking.Tracker;
-import io.quorate.server.admin.Figures;
 import io.quorate.server.backup.BackupList;
 import io.quorate.server.backup.Schedule;
+import io.quorate.server.cluster.ClusterNode;
 import io.quorate.server.command.Denials;
 import io.quorate.server.command.Facts;
 import io.quorate.server.command.Host;
@@ -59,6 +61,7 @@ import io.quorate.server.net.Listener;
 import io.quorate.server.net.NearCache;
 import io.quorate.server.net.Revocations;
 import io.quorate.server.net.ShardThreads;
+import io.quorate.server.net.SideThreads;
 import io.quorate.server.script.LibraryFile;
 import io.quorate.server.script.LongScripts;
 import io.quorate.server.script.NodeScriptHost;
@@ -71,7 +74,6 @@ import io.quorate.server.stats.Traffic;
 import io.quorate.server.tls.Handshakes;
 import io.quorate.server.users.Users;
 import io.quorate.storage.DiskReserve;
-import io.quorate.storage.StoreEstimates;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,7 +96,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Created and used on the shard's thread only, except [#configuration()].
 @SuppressWarnings("FutureReturnValueIgnored") // tasks report their own failures
-final class ShardHost implements Figures {
+final class ShardHost implements Host {
     /// Longest time between the acknowledgement of a buffered write and its sync.
     private static final Duration BUFFERED_SYNC_INTERVAL = Duration.ofSeconds(1);
 
@@ -113,7 +115,7 @@ final class ShardHost implements Figures {
     private final Schedule schedule;
     private final TableWatch tableWatch = new TableWatch();
     private final ConsoleApi console;
-    private final SideThread sideThread;
+    private final SideThreads sideThread;
     private final CommandStats commandStats = new CommandStats();
     private final Encodings encodings = new Encodings();
     private final Waits waits = new Waits(this);
@@ -162,7 +164,7 @@ final class ShardHost implements Figures {
                 MemoryPlan.ofThisProcess().libraryBytesMax());
         libraryFile.readInto(libraries);
 
-        sideThread = new SideThread(loop);
+        sideThread = new SideThreads("files", 1, loop);
         backups = new Backups(
                 loop, storage.folder(), () -> configuration().get(Keys.DISK_ALARM_FREE_BYTES), users::forBackup);
         checkpoints = new StoreCheckpoints(facts.startedMillis());
@@ -184,14 +186,10 @@ final class ShardHost implements Figures {
         engine = maker.make(new ShardTerms(
                 env, commands(configuration), services, shardConfig(configuration, shardCount), new Observed()));
         clients.serve(shard());
-        engine.newQueue(env).ifPresent(clients::admitBy);
-        engine.wholeCluster().ifPresent(cluster -> cluster.receiveRedirected(new NearCache.Receivers(clients)));
-        engine.clusterNode().ifPresent(node -> node.runtime().backup().uploads().sendTo(backups.s3()));
-        if (shardCount > 1)
-            engine.clusterNode().ifPresent(node -> clients.beforeReplies(node.runtime()::beforeReplies));
+        engine.clusterNode().ifPresent(this::connect);
         schedule = new Schedule(
                 backups.s3(), new ScheduledNode(this, engine, storage.folder()), System::currentTimeMillis);
-        console = new ConsoleApi(new ConsoleApi.Parts(this, env, engine.tables(), engine.clusterNode(), this::store));
+        console = new ConsoleApi(new ConsoleApi.Parts(this, env, engine.tables(), engine.clusterNode()));
         shard().storage().backpressure().measureWith(all.node.watch().reserve()::state);
         shard().rights().listen(denials);
         shard().hotKeys().sketchWith(FrequentKeys::new);
@@ -200,6 +198,18 @@ final class ShardHost implements Figures {
         limitBulkReads(configuration);
         files.store().startScrub(() -> Math.ceilDiv(configuration().get(Keys.SCRUB_RATE), shardCount));
         all.add(number, this);
+    }
+
+    /// Connects the parts that only a node of a cluster has. The clients of a single node never wait for their turn.
+    private void connect(ClusterNode node) {
+        clients.admitBy(new AdmissionQueue(
+                env,
+                AdmissionQueue.Limits.DEFAULT,
+                () -> node.node().distances().farthestNanos(),
+                Rules.ALL));
+        node.runtime().wholeCluster().receiveRedirected(new NearCache.Receivers(clients));
+        node.runtime().backup().uploads().sendTo(backups.s3());
+        if (all.threads.count() > 1) clients.beforeReplies(node.runtime()::beforeReplies);
     }
 
     private boolean isFirst() {
@@ -369,38 +379,34 @@ final class ShardHost implements Figures {
     ///
     /// @param then runs when the handover is done, or has taken too long
     void leave(Runnable then) {
-        engine.leave(then);
+        engine.clusterNode().ifPresentOrElse(node -> node.leave(then), then);
     }
 
     /// Observes every run of a command.
     private final class Observed implements CommandObserver {
         @Override
         public void executed(Connection connection, Command command, byte[][] arguments, long nanos, Reply reply) {
-            ShardHost.this.executed(connection, command, arguments, nanos, reply);
+            commandStats.ran(command, nanos, reply instanceof Reply.Error);
+            boolean isFast = command.is(Command.Flag.FAST);
+            latency.took(isFast ? LatencyMonitor.Event.FAST_COMMAND : LatencyMonitor.Event.COMMAND, nanos);
+            files.disk().ran(command);
+            if (reply instanceof Reply.Closing && connection.client() instanceof ClientConnection client) client.quit();
+            if (nanos <= slowNanos || command.is(Command.Flag.SKIP_SLOWLOG)) return;
+            // A forwarded request came from a client of another node; only that node knows its address.
+            boolean isOwn = connection.client() instanceof ClientConnection;
+            all.slowLog.add(
+                    TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()),
+                    TimeUnit.NANOSECONDS.toMicros(nanos),
+                    Secrets.hidden(arguments, AbuseKeys::isPlain),
+                    isOwn ? ClientConnection.of(connection).state().address() : "",
+                    isOwn ? ClientConnection.of(connection).state().name() : "",
+                    configuration().get(Keys.SLOWLOG_MAX_LEN));
         }
 
         @Override
         public void executedWithin(Command command, long nanos, boolean hasFailed) {
-            commandStats.ranWithin(command, nanos, hasFailed);
+            commandStats.ran(command, nanos, hasFailed);
         }
-    }
-
-    private void executed(Connection connection, Command command, byte[][] arguments, long nanos, Reply reply) {
-        commandStats.ran(command, nanos, reply);
-        boolean isFast = command.is(Command.Flag.FAST);
-        latency.took(isFast ? LatencyMonitor.Event.FAST_COMMAND : LatencyMonitor.Event.COMMAND, nanos);
-        files.disk().ran(command);
-        if (reply instanceof Reply.Closing && connection.client() instanceof ClientConnection client) client.quit();
-        if (nanos <= slowNanos || command.is(Command.Flag.SKIP_SLOWLOG)) return;
-        // A forwarded request came from a client of another node; only that node knows its address.
-        boolean isOwn = connection.client() instanceof ClientConnection;
-        all.slowLog.add(
-                TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()),
-                TimeUnit.NANOSECONDS.toMicros(nanos),
-                Secrets.hidden(arguments, AbuseKeys::isPlain),
-                isOwn ? ClientConnection.of(connection).state().address() : "",
-                isOwn ? ClientConnection.of(connection).state().name() : "",
-                configuration().get(Keys.SLOWLOG_MAX_LEN));
     }
 
     private void happened(Event event) {
@@ -458,12 +464,13 @@ final class ShardHost implements Figures {
 
     @Override
     public Optional<Topology> topology() {
-        return engine.topology();
+        return engine.clusterNode()
+                .map(node -> new Topology(node.self(), node.node().metadata(), node.node()::suspects, node.links()));
     }
 
     @Override
     public Optional<Membership> membership() {
-        return engine.membership();
+        return engine.clusterNode().map(Membership.class::cast);
     }
 
     @Override
@@ -473,7 +480,7 @@ final class ShardHost implements Figures {
 
     @Override
     public Optional<WholeCluster> wholeCluster() {
-        return engine.wholeCluster();
+        return engine.clusterNode().map(node -> node.runtime().wholeCluster());
     }
 
     @Override
@@ -492,13 +499,8 @@ final class ShardHost implements Figures {
     }
 
     @Override
-    public int libraryCount() {
-        return libraries.count();
-    }
-
-    @Override
-    public int functionCount() {
-        return libraries.functionCount();
+    public Libraries libraries() {
+        return libraries;
     }
 
     @Override
@@ -683,10 +685,5 @@ final class ShardHost implements Figures {
     @Override
     public Map<String, Long> events() {
         return Collections.unmodifiableMap(events);
-    }
-
-    @Override
-    public Optional<StoreEstimates> store() {
-        return all.node.watch().vitals().store();
     }
 }

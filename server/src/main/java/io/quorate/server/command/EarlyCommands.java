@@ -15,7 +15,6 @@ import io.quorate.server.guard.Guard;
 import io.quorate.server.net.EarlyClient;
 import io.quorate.server.resp.ReplyEncoder;
 import io.quorate.server.users.Users;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,26 +25,16 @@ import java.util.function.Supplier;
 /// with `-LOADING`, as by a Redis that loads its data: clients know that reply and try again.
 ///
 /// A node that has met its cluster and does not know the users yet refuses everything, logins included.
-public final class EarlyCommands implements EarlyClient.Service {
+///
+/// @param reason gives the reason why the node does not serve yet
+/// @param stop stops the node
+public record EarlyCommands(Users users, Facts facts, Supplier<String> reason, Runnable stop)
+        implements EarlyClient.Service {
     private static final Reply NOAUTH = Reply.error("NOAUTH Authentication required.");
     private static final Reply USERS_UNKNOWN = Reply.error(
             "LOADING this node does not know the users of its cluster yet (it needs a majority of the nodes;"
                     + " its log says what it waits for)");
     private static final Reply LATE = Reply.error("LOADING this request began while the node was starting");
-
-    private final Users users;
-    private final Facts facts;
-    private final Supplier<String> reason;
-    private final Runnable stop;
-
-    /// @param reason gives the reason why the node does not serve yet
-    /// @param stop stops the node
-    public EarlyCommands(Users users, Facts facts, Supplier<String> reason, Runnable stop) {
-        this.users = users;
-        this.facts = facts;
-        this.reason = reason;
-        this.stop = stop;
-    }
 
     @Override
     public User firstUser() {
@@ -154,7 +143,8 @@ public final class EarlyCommands implements EarlyClient.Service {
 
     /// @param count the number of words, of which the last two are an attribute and its value
     private static Reply note(EarlyClient client, byte[][] request, int count) {
-        boolean isTaken = request.length == count && client.set(word(request, count - 2), text(request[count - 1]));
+        boolean isTaken =
+                request.length == count && client.set(word(request, count - 2), Arguments.text(request[count - 1]));
         return isTaken ? Reply.OK : Reply.error(Errors.SYNTAX);
     }
 
@@ -174,7 +164,7 @@ public final class EarlyCommands implements EarlyClient.Service {
 
     private Reply auth(EarlyClient client, byte[][] request) {
         if (request.length < 2 || request.length > 3) return Reply.error(Errors.wrongArity("auth"));
-        String user = request.length == 3 ? text(request[1]) : "default";
+        String user = request.length == 3 ? Arguments.text(request[1]) : "default";
         return authenticate(client, user, request[request.length - 1]);
     }
 
@@ -182,7 +172,7 @@ public final class EarlyCommands implements EarlyClient.Service {
     private Reply authenticate(EarlyClient client, String user, byte[] password) {
         Guard guard = facts.guard();
         return switch (guard.check(users.accounts(), client.origin(), Audit.Via.CLIENT, user, password)) {
-            case Guard.Verdict.Wrong _ -> Reply.error(Password.WRONG);
+            case Guard.Verdict.Wrong _ -> Reply.error(ConnectionCommands.WRONG_PASSWORD);
             case Guard.Verdict.TooEarly early -> Reply.error(early.error());
             case Guard.Verdict.Accepted(Account account) -> {
                 client.authenticate(account.user(), password);
@@ -193,17 +183,17 @@ public final class EarlyCommands implements EarlyClient.Service {
     }
 
     private Reply hello(EarlyClient client, byte[][] request) {
-        String version = request.length > 1 ? text(request[1]) : Integer.toString(client.protocol());
+        String version = request.length > 1 ? Arguments.text(request[1]) : Integer.toString(client.protocol());
         if (!version.equals("2") && !version.equals("3")) return Reply.error("NOPROTO unsupported protocol version");
         boolean hasLogin = false;
         for (int i = 2; i < request.length; ) {
             if (word(request, i).equals("AUTH") && i + 2 < request.length) {
-                if (authenticate(client, text(request[i + 1]), request[i + 2]) instanceof Reply.Error error)
+                if (authenticate(client, Arguments.text(request[i + 1]), request[i + 2]) instanceof Reply.Error error)
                     return error;
                 hasLogin = true;
                 i += 3;
             } else if (word(request, i).equals("SETNAME") && i + 1 < request.length) {
-                if (!client.set("SETNAME", text(request[i + 1]))) return Reply.error(Errors.SYNTAX);
+                if (!client.set("SETNAME", Arguments.text(request[i + 1]))) return Reply.error(Errors.SYNTAX);
                 i += 2;
             } else {
                 return Reply.error(ConnectionCommands.wrongOption(request[i], hasLogin));
@@ -238,10 +228,6 @@ public final class EarlyCommands implements EarlyClient.Service {
     }
 
     private static String word(byte[][] request, int place) {
-        return text(request[place]).toUpperCase(Locale.ROOT);
-    }
-
-    private static String text(byte[] bytes) {
-        return new String(bytes, StandardCharsets.UTF_8);
+        return Arguments.text(request[place]).toUpperCase(Locale.ROOT);
     }
 }

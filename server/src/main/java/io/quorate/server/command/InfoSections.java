@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /// The sections of `INFO`. Redis fields that have no meaning here, but that clients or exporters read, are 0.
-final class InfoSections {
+record InfoSections(Host host, Totals all) {
     /// The sections in the order of printing.
     enum Section {
         SERVER,
@@ -45,14 +45,6 @@ final class InfoSections {
     static final Set<Section> BY_DEFAULT = EnumSet.complementOf(EnumSet.of(Section.COMMANDSTATS, Section.LATENCYSTATS));
 
     private static final double[] PERCENTILES = {50, 99, 99.9};
-
-    private final Host host;
-    private final Totals all;
-
-    InfoSections(Host host, Totals all) {
-        this.host = host;
-        this.all = all;
-    }
 
     /// A section with its heading; every line has a line end.
     ///
@@ -126,12 +118,12 @@ final class InfoSections {
         lines.addBytes("used_memory", use.usedBytes());
         lines.addBytes("used_memory_rss", use.residentBytes());
         lines.addBytes("used_memory_peak", use.peakBytes());
-        lines.addBytes("total_system_memory", facts.machineBytes());
+        lines.addBytes("total_system_memory", facts.vitals().machineBytes());
         lines.add("used_memory_dataset", use.datasetBytes());
         lines.add("quorate_process_memory", use.processBytes());
         lines.add("number_of_cached_scripts", all.max(Host::scriptCount));
-        lines.add("number_of_functions", host.functionCount());
-        lines.add("number_of_libraries", host.libraryCount());
+        lines.add("number_of_functions", host.libraries().functionCount());
+        lines.add("number_of_libraries", host.libraries().count());
         Capacity capacity = new MaxMemory(host).capacity();
         lines.addBytes("maxmemory", capacity.bytesMax());
         lines.add("maxmemory_policy", capacity.eviction().policy());
@@ -155,7 +147,7 @@ final class InfoSections {
                         its.shard().log().appendedLsn() - its.checkpoints().flushedLsn()));
         lines.add("rdb_bgsave_in_progress", all.max(its -> its.checkpoints().isRunning() ? 1 : 0));
         lines.add("rdb_last_save_time", StoreCheckpoints.lastSaveSeconds(all));
-        lines.add("rdb_last_bgsave_status", checkpoints.lastResult().name().toLowerCase(Locale.ROOT));
+        lines.add("rdb_last_bgsave_status", checkpoints.hasFailed() ? "err" : "ok");
         lines.add("rdb_last_bgsave_time_sec", durationSeconds);
         lines.add("rdb_current_bgsave_time_sec", -1);
         lines.add("rdb_saves", checkpoints.doneCount());
@@ -281,9 +273,10 @@ final class InfoSections {
         }
     }
 
+    /// The keys that a port reports.
+    ///
     /// The plain port counts all keys of a cluster. The direct port counts those that this node leads, because its
     /// clients add up the nodes.
-    /// The keys that a port reports.
     KeyCounts keyCounts(Mode mode) {
         return host.wholeCluster()
                 .filter(_ -> mode != Mode.CLUSTER)
@@ -325,7 +318,7 @@ final class InfoSections {
         lines.add("commit_log_synced_lsn", all.ofLogs(CommitLog::syncedLsn));
         lines.add("overlay_bytes", all.rows().overlayBytes());
         lines.add("clients_awaiting_memory", all.ofClients(Clients::awaitingMemoryCount));
-        lines.add("disk_free_bytes", host.facts().diskFreeBytes());
+        lines.add("disk_free_bytes", host.facts().vitals().diskFreeBytes());
         host.facts().credentials().expiry().ifPresent(expiry -> {
             lines.add("tls_certificate_expiry_time", expiry.getEpochSecond());
             lines.add("tls_failed_handshakes", host.facts().failedHandshakeCount());

@@ -13,12 +13,7 @@ import io.quorate.core.command.Reply;
 import io.quorate.server.net.ClientConnection;
 
 /// `MONITOR`: shows a client the requests of all clients of its node, until `RESET` or the end of the connection.
-final class MonitorCommand {
-    private final Host host;
-
-    MonitorCommand(Host host) {
-        this.host = host;
-    }
+record MonitorCommand(Host host) {
 
     Command command() {
         return Command.named("monitor")

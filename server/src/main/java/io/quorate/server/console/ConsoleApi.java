@@ -15,7 +15,6 @@ import io.quorate.core.table.TableOptions;
 import io.quorate.core.table.TableSetting;
 import io.quorate.server.cluster.ClusterNode;
 import io.quorate.server.command.Host;
-import io.quorate.storage.StoreEstimates;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Comparator;
@@ -43,12 +42,7 @@ public final class ConsoleApi {
     /// The parts of the node.
     ///
     /// @param cluster empty for a single node
-    public record Parts(
-            Host host,
-            ShardEnv env,
-            TableCatalog tables,
-            Optional<ClusterNode> cluster,
-            Supplier<Optional<StoreEstimates>> store) {}
+    public record Parts(Host host, ShardEnv env, TableCatalog tables, Optional<ClusterNode> cluster) {}
 
     /// An answer with its status of HTTP.
     public record Answer(int status, Json body) {
