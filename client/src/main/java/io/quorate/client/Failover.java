@@ -94,15 +94,13 @@ final class Failover implements AutoCloseable {
     /// @return no errors
     /// @throws QuorateException if a request is refused, or the time is used up
     List<Reply> read(List<Request> requests) {
-        long start = System.nanoTime();
+        var deadline = Deadline.after(connector.settings().timeout());
         for (int attempt = 0; ; attempt++) {
             try {
                 return readOnce(requests, Connection::await);
             } catch (QuorateException failed) {
                 // Each address gets its attempt, even if the first one has used up the time.
-                boolean isLate = attempt + 1 >= addresses.size()
-                        && System.nanoTime() - start
-                                > connector.settings().timeout().toNanos();
+                boolean isLate = attempt + 1 >= addresses.size() && deadline.isOver();
                 if (!failed.isTransient() || isLate) throw failed;
                 pauseAfter(attempt);
             }

@@ -26,9 +26,6 @@ final class Pages {
     private final int pageKeys;
     private final List<Object> options = new ArrayList<>();
 
-    /// The options that choose fields and rows.
-    private final List<Object> choice = new ArrayList<>();
-
     /// Null behind the last page.
     private byte @Nullable [] cursor = ZERO;
 
@@ -53,14 +50,14 @@ final class Pages {
                 split.selection().pattern()));
         List<String> fields = read.fields();
         if (!hasValues) {
-            choice.add("NOVALUES");
+            options.add("NOVALUES");
         } else if (fields != null) {
-            choice.addAll(List.of("FIELDS", fields.size()));
-            choice.addAll(fields);
+            options.addAll(List.of("FIELDS", fields.size()));
+            options.addAll(fields);
         }
-        read.equalities().forEach((field, value) -> choice.addAll(List.of("WHERE", field, value)));
+        read.equalities().forEach((field, value) -> options.addAll(List.of("WHERE", field, value)));
         boolean hasNames = !read.equalities().isEmpty() || hasValues && fields != null && !fields.isEmpty();
-        if (read.ignoresCase() && hasNames) choice.add("ANYCASE");
+        if (read.ignoresCase() && hasNames) options.add("ANYCASE");
     }
 
     /// The rows of the next page; null behind the last.
@@ -110,7 +107,6 @@ final class Pages {
     private Request request(byte[] from) {
         List<Object> arguments = new ArrayList<>(List.of("READ", split.token(), from, "COUNT", pageKeys));
         arguments.addAll(options);
-        arguments.addAll(choice);
         return Request.of("BULK", arguments);
     }
 }

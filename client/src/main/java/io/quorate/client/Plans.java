@@ -18,19 +18,11 @@ final class Plans {
 
     private Plans() {}
 
-    static Request request(Selection selection, boolean isEventual) {
-        return isEventual ? request(selection, "EVENTUAL") : request(selection);
-    }
-
-    static Request boundedRequest(Selection selection, KeyRange bounds) {
-        return request(selection, bounds.option().toArray());
-    }
-
-    private static Request request(Selection selection, Object... options) {
+    static Request request(Selection selection, List<?> options) {
         List<Object> arguments = new ArrayList<>(List.of("PLAN", "MATCH", selection.pattern()));
         String table = selection.table();
         if (table != null) arguments.addAll(List.of("TABLE", table));
-        arguments.addAll(List.of(options));
+        arguments.addAll(options);
         return Request.of("BULK", arguments);
     }
 
@@ -41,7 +33,7 @@ final class Plans {
     static Request snapshotRequest(Selection selection, @Nullable KeyRange bounds, @Nullable Split earlier) {
         var options = new ArrayList<Object>(earlier == null ? List.of("SNAPSHOT") : List.of("ASOF", earlier.token()));
         if (bounds != null) options.addAll(bounds.option());
-        return request(selection, options.toArray());
+        return request(selection, options);
     }
 
     /// True for a split of such a plan.

@@ -232,12 +232,12 @@ public final class QuorateClient implements AutoCloseable {
     /// @param splitCountMin large partitions are cut until there are about this many splits
     /// @throws QuorateException if there is no such table, or a partition has no leader
     public ReadPlan plan(Selection selection, int splitCountMin) {
-        return Plans.of(selection, read(Plans.request(selection, false)), splitCountMin, true);
+        return Plans.of(selection, read(Plans.request(selection, List.of())), splitCountMin, true);
     }
 
     /// As above, for the keys between the bounds of a range. Only the partitions with such keys are read.
     public ReadPlan plan(Selection selection, KeyRange bounds, int splitCountMin) {
-        return Plans.of(selection, read(Plans.boundedRequest(selection, bounds)), splitCountMin, true);
+        return Plans.of(selection, read(Plans.request(selection, bounds.option())), splitCountMin, true);
     }
 
     /// As [#plan], for a snapshot: all splits show one moment of the cluster, and never half a transaction. Writes
@@ -267,7 +267,7 @@ public final class QuorateClient implements AutoCloseable {
     /// As [#plan], but no leader is asked. The splits are read through the client's own addresses, from copies that may
     /// lack acknowledged writes, whatever the watermark says.
     public ReadPlan planEventual(Selection selection, int splitCountMin) {
-        return Plans.of(selection, read(Plans.request(selection, true)), splitCountMin, false);
+        return Plans.of(selection, read(Plans.request(selection, List.of("EVENTUAL"))), splitCountMin, false);
     }
 
     /// Reads a split from the nearest copy, on a connection of its own.

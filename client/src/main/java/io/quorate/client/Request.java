@@ -15,29 +15,6 @@ public final class Request {
     private static final Map<String, Integer> MODIFIERS =
             Map.of("AT", 2, "WITHRECEIPT", 1, "ONCE", 2, "FENCED", 3, "AFTER", 2);
 
-    /// The writes whose first key is not their first argument, with its place. That of `XREADGROUP` is the earliest.
-    private static final Map<String, Integer> FIRST_KEYS = Map.of(
-            "EVAL",
-            3,
-            "EVALSHA",
-            3,
-            "FCALL",
-            3,
-            "BITOP",
-            2,
-            "XGROUP",
-            2,
-            "LMPOP",
-            2,
-            "ZMPOP",
-            2,
-            "BLMPOP",
-            3,
-            "BZMPOP",
-            3,
-            "XREADGROUP",
-            5);
-
     private final byte[][] words;
     private final @Nullable Level level;
 
@@ -135,7 +112,7 @@ public final class Request {
     List<byte[]> keys() {
         int place = placeOf("");
         String command = word(place);
-        int first = place + FIRST_KEYS.getOrDefault(command, 1);
+        int first = place + firstKeyOf(command);
         int end = first + 1;
         if (Write.DIVISIBLE.contains(command)) end = words.length;
         if (Outcomes.SCRIPTS.contains(command)) {
@@ -151,6 +128,16 @@ public final class Request {
         return keys;
     }
 
+    /// The place of a write's first key, counted from its command. That of `XREADGROUP` is the earliest.
+    private static int firstKeyOf(String command) {
+        return switch (command) {
+            case "BITOP", "XGROUP", "LMPOP", "ZMPOP" -> 2;
+            case "EVAL", "EVALSHA", "FCALL", "BLMPOP", "BZMPOP" -> 3;
+            case "XREADGROUP" -> 5;
+            default -> 1;
+        };
+    }
+
     /// A word in capitals; empty behind the last one.
     private String word(int place) {
         return place < words.length ? new String(words[place], UTF_8).toUpperCase(Locale.ROOT) : "";
@@ -163,12 +150,7 @@ public final class Request {
 
     /// The words as they are sent.
     byte[][] words() {
-        if (level == null) return words;
-        byte[][] all = new byte[words.length + 2][];
-        all[0] = "AT".getBytes(UTF_8);
-        all[1] = level.name().getBytes(UTF_8);
-        System.arraycopy(words, 0, all, 2, words.length);
-        return all;
+        return level == null ? words : behind("AT", level.name()).words;
     }
 
     long byteCount() {
