@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
 /// Sees every value of a CSV column, and finds the type that holds them all.
@@ -123,7 +124,7 @@ final class ColumnSurvey {
             }
             seeSpelling(text, line);
             if (doubtful == null
-                    && (point == null || !isDigits(text))
+                    && (point == null || !StringUtils.isNumeric(text))
                     && DOUBTFUL.matcher(text).matches()) {
                 doubtful = new Example(line, text);
             }
@@ -214,10 +215,6 @@ final class ColumnSurvey {
         return Optional.ofNullable(obstacle == null ? doubtful : obstacle)
                 .filter(cause -> hasTypedValue || isAlmostTyped(cause.value()))
                 .map(cause -> "is text, because of " + InputFile.quote(cause.value()) + " in line " + cause.line());
-    }
-
-    private static boolean isDigits(String text) {
-        return text.chars().allMatch(Character::isDigit);
     }
 
     private static boolean isBoolean(String text) {

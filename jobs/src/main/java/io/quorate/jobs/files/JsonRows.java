@@ -1,15 +1,16 @@
 package io.quorate.jobs.files;
 
+import com.fasterxml.jackson.annotation.JsonRawValue;
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.Reader;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -34,12 +35,13 @@ final class JsonRows {
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS) // Python writes NaN for a missing value
             .build();
+    private static final ObjectMapper WRITER = new ObjectMapper();
 
     /// An object, with the line in which it begins.
     record Row(long line, Map<String, @Nullable Object> fields) {}
 
     /// A number, as the file spells it.
-    record Numeral(String text) {
+    record Numeral(@JsonValue @JsonRawValue String text) {
         BigDecimal value() {
             return new BigDecimal(text);
         }
@@ -67,31 +69,10 @@ final class JsonRows {
 
     /// A value as JSON.
     static String text(Object value) {
-        var text = new StringWriter();
-        try (JsonGenerator out = JSON.createGenerator(text)) {
-            write(value, out);
-        } catch (IOException impossible) {
+        try {
+            return WRITER.writeValueAsString(value);
+        } catch (JsonProcessingException impossible) {
             throw new UncheckedIOException(impossible);
-        }
-        return text.toString();
-    }
-
-    private static void write(@Nullable Object value, JsonGenerator out) throws IOException {
-        if (value instanceof Map<?, ?> object) {
-            out.writeStartObject();
-            for (var field : object.entrySet()) {
-                out.writeFieldName((String) field.getKey());
-                write(field.getValue(), out);
-            }
-            out.writeEndObject();
-        } else if (value instanceof List<?> array) {
-            out.writeStartArray();
-            for (Object each : array) write(each, out);
-            out.writeEndArray();
-        } else if (value instanceof Numeral number) {
-            out.writeNumber(number.text());
-        } else {
-            out.writeObject(value);
         }
     }
 

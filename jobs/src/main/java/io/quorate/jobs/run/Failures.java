@@ -1,7 +1,5 @@
 package io.quorate.jobs.run;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
@@ -15,7 +13,7 @@ public final class Failures {
 
     /// The message of a failure. A bug gets its stack trace, and so does every failure with `--verbose`.
     public static String describe(Throwable failure) {
-        if (System.getProperty(Run.LOG_LEVEL) != null) return trace(failure);
+        if (System.getProperty(Run.LOG_LEVEL) != null) return ExceptionUtils.getStackTrace(failure);
         List<Throwable> chain = ExceptionUtils.getThrowableList(failure);
         for (Throwable each : chain) {
             if (each instanceof Refusal) return oneLine(each);
@@ -30,7 +28,7 @@ public final class Failures {
         boolean isBug = cause instanceof NullPointerException
                 || cause instanceof ClassCastException
                 || cause instanceof LinkageError;
-        return isBug ? "this is a bug: " + trace(failure) : oneLine(cause);
+        return isBug ? "this is a bug: " + ExceptionUtils.getStackTrace(failure) : oneLine(cause);
     }
 
     private static boolean isWrapper(Throwable failure) {
@@ -52,11 +50,5 @@ public final class Failures {
                 .replaceAll(" ?SQLSTATE: \\w{5};?", "")
                 .strip()
                 .replaceAll("\\s*\\R\\s*", " "));
-    }
-
-    private static String trace(Throwable failure) {
-        var trace = new StringWriter();
-        failure.printStackTrace(new PrintWriter(trace));
-        return trace.toString();
     }
 }
