@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.BiFunction;
 
 /// The Apache driver with prepared statements: one connection per node, and a replica of the key as coordinator.
 final class CassandraClient implements Client {
@@ -30,32 +29,16 @@ final class CassandraClient implements Client {
     private final CqlSession session;
     private final PreparedStatement write;
     private final PreparedStatement read;
-    private final BiFunction<String, byte[], Object[]> arguments;
+    private final Column column;
 
     /// The column that is written, with its table.
     enum Column {
         /// A value that each write replaces.
-        VALUE("blobs", "blob", "INSERT INTO {table} (k, v) VALUES (?, ?)") {
-            @Override
-            Object[] arguments(String key, byte[] value) {
-                return new Object[] {key, ByteBuffer.wrap(value)};
-            }
-        },
+        VALUE("blobs", "blob", "INSERT INTO {table} (k, v) VALUES (?, ?)"),
         /// A counter that each write increments by 1.
-        COUNTER("counters", "counter", "UPDATE {table} SET v = v + 1 WHERE k = ?") {
-            @Override
-            Object[] arguments(String key, byte[] value) {
-                return new Object[] {key};
-            }
-        },
+        COUNTER("counters", "counter", "UPDATE {table} SET v = v + 1 WHERE k = ?"),
         /// A set to which each write adds a member.
-        SET("sets", "set<text>", "UPDATE {table} SET v = v + ? WHERE k = ?") {
-            @Override
-            Object[] arguments(String key, byte[] value) {
-                int member = ThreadLocalRandom.current().nextInt(MEMBERS);
-                return new Object[] {Set.of("member:" + member), key};
-            }
-        };
+        SET("sets", "set<text>", "UPDATE {table} SET v = v + ? WHERE k = ?");
 
         private final String table;
         private final String type;
@@ -67,9 +50,6 @@ final class CassandraClient implements Client {
             this.type = type;
             this.write = write;
         }
-
-        /// The values for the prepared write.
-        abstract Object[] arguments(String key, byte[] value);
     }
 
     /// Connects, waits for all nodes, and creates the table if it is missing.
@@ -97,7 +77,7 @@ final class CassandraClient implements Client {
         session.execute("CREATE TABLE IF NOT EXISTS " + column.table + " (k text PRIMARY KEY, v " + column.type + ")");
         write = session.prepare(column.write.replace("{table}", column.table));
         read = session.prepare("SELECT v FROM " + column.table + " WHERE k = ?");
-        arguments = column::arguments;
+        this.column = column;
     }
 
     private static InetSocketAddress address(String node) {
@@ -113,7 +93,17 @@ final class CassandraClient implements Client {
 
     @Override
     public CompletionStage<?> write(String key, byte[] value) {
-        return session.executeAsync(write.bind(arguments.apply(key, value)));
+        Object[] arguments =
+                switch (column) {
+                    case VALUE -> new Object[] {key, ByteBuffer.wrap(value)};
+                    case COUNTER -> new Object[] {key};
+                    case SET -> new Object[] {Set.of(randomMember()), key};
+                };
+        return session.executeAsync(write.bind(arguments));
+    }
+
+    private static String randomMember() {
+        return "member:" + ThreadLocalRandom.current().nextInt(MEMBERS);
     }
 
     @Override

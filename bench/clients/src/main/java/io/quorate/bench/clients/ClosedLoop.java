@@ -1,6 +1,8 @@
 package io.quorate.bench.clients;
 
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -14,11 +16,13 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /// Keeps a number of requests in flight, each by a virtual thread that sends the next request when it has its reply.
+/// It prints the replies that [Main] describes.
 final class ClosedLoop {
     private static final int SIGNIFICANT_DIGITS = 3;
     /// Most error texts that are counted separately, to bound memory if a server puts a number into each error.
     private static final int ERROR_TEXTS_MAX = 16;
 
+    private final PrintStream out;
     private final Client client;
     private final String prefix;
     private final byte[] value;
@@ -28,24 +32,16 @@ final class ClosedLoop {
     private final SortedMap<String, Long> errors = new TreeMap<>();
     private volatile boolean isStopped;
 
-    /// The results of a window.
-    ///
-    /// @param operations successful requests that were answered within the window
-    /// @param errors counts by text, including errors of the warm-up
-    record Result(
-            long operations, long elapsedNanos, Histogram latencyNanos, long absent, SortedMap<String, Long> errors) {}
-
     /// @param prefix prefix of all keys, followed by a number of twelve digits
-    ClosedLoop(Client client, String prefix, int valueBytes) {
+    ClosedLoop(PrintStream out, Client client, String prefix, int valueBytes) {
+        this.out = out;
         this.client = client;
         this.prefix = prefix;
         this.value = "v".repeat(valueBytes).getBytes(StandardCharsets.US_ASCII);
     }
 
     /// Writes the keys with numbers below `keys`, each once.
-    ///
-    /// @return the errors, with their counts
-    SortedMap<String, Long> fill(int inFlight, long keys) {
+    void fill(int inFlight, long keys) {
         var next = new AtomicLong();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < inFlight; i++) {
@@ -55,15 +51,16 @@ final class ClosedLoop {
                 });
             }
         }
-        return errors();
+        printErrors();
+        out.println("filled");
     }
 
-    /// Measures requests for uniformly drawn keys.
-    ///
-    /// @param window called when the measured window opens and closes
-    Result run(Order order, Window window) throws InterruptedException {
+    /// Measures requests for uniformly drawn keys. Those that succeed within the window count as operations, while
+    /// the errors include those of the warm-up.
+    void run(Order order) throws InterruptedException {
         long operations;
         long elapsed;
+        long cpuNanos;
         // Waits for requests in flight at the end: their latency counts, or a store that stalls then would look good.
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < order.inFlight(); i++) {
@@ -75,23 +72,37 @@ final class ClosedLoop {
             Thread.sleep(order.warmUpMillis());
             latencyNanos.reset();
             absent.set(0);
-            window.opened();
+            long cpuBefore = ownCpuNanos();
+            out.println("opened");
             long opened = System.nanoTime();
             long before = answered.get();
             Thread.sleep(order.windowMillis());
             operations = answered.get() - before;
             elapsed = System.nanoTime() - opened;
-            window.closed();
+            cpuNanos = ownCpuNanos() - cpuBefore;
+            out.println("closed");
             isStopped = true;
         }
-        return new Result(operations, elapsed, latencyNanos, absent.get(), errors());
+        printErrors();
+        out.printf(
+                Locale.ROOT,
+                "result %d %d %d %d %d %d %d %d%n",
+                operations,
+                elapsed,
+                latencyNanos.getValueAtPercentile(50),
+                latencyNanos.getValueAtPercentile(99),
+                latencyNanos.getValueAtPercentile(99.9),
+                latencyNanos.getMaxValue(),
+                absent.get(),
+                cpuNanos);
     }
 
-    /// Called when the measured window opens and closes.
-    interface Window {
-        void opened();
-
-        void closed();
+    private static long ownCpuNanos() {
+        return ProcessHandle.current()
+                .info()
+                .totalCpuDuration()
+                .orElse(Duration.ZERO)
+                .toNanos();
     }
 
     private void request(boolean isWrite, long number) {
@@ -113,7 +124,7 @@ final class ClosedLoop {
         errors.merge(isKnown ? error : "other errors", 1L, Long::sum);
     }
 
-    private synchronized SortedMap<String, Long> errors() {
-        return new TreeMap<>(errors);
+    private synchronized void printErrors() {
+        errors.forEach((text, count) -> out.println("error " + count + " " + text.replaceAll("\\R", " ")));
     }
 }
