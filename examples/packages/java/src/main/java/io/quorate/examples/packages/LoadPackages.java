@@ -4,8 +4,10 @@ import static redis.clients.jedis.params.ZRangeParams.zrangeParams;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Gatherers;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.Response;
@@ -42,7 +44,7 @@ public final class LoadPackages {
         store.del(Catalogue.SIZE, Catalogue.UPDATED);
         catalogue.hashes().forEach((key, fields) -> send(its -> its.hset(key, fields)));
         catalogue.sets().forEach((key, members) -> {
-            for (List<String> some : parts(List.copyOf(members))) {
+            for (List<String> some : parts(members)) {
                 send(its -> its.sadd(key, some.toArray(String[]::new)));
             }
         });
@@ -53,12 +55,8 @@ public final class LoadPackages {
         flush();
     }
 
-    private static List<List<String>> parts(List<String> all) {
-        List<List<String>> parts = new ArrayList<>();
-        for (int from = 0; from < all.size(); from += ELEMENTS) {
-            parts.add(all.subList(from, Math.min(all.size(), from + ELEMENTS)));
-        }
-        return parts;
+    private static List<List<String>> parts(Collection<String> all) {
+        return all.stream().gather(Gatherers.windowFixed(ELEMENTS)).toList();
     }
 
     private void send(Function<AbstractPipeline, Response<?>> command) {
