@@ -4,7 +4,6 @@ import io.quorate.core.control.metadata.Addresses;
 import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.control.metadata.PartitionState;
-import io.quorate.core.control.metadata.Seat;
 import io.quorate.core.control.placement.Outage;
 import io.quorate.core.identity.Distances;
 import io.quorate.core.identity.NodeId;
@@ -87,11 +86,7 @@ public record MetadataLeaders(Supplier<Metadata> metadata, NodeId self, Node nod
     /// A replica of a partition without a leader: this node if it has one, room and a right clock, else the nearest
     /// that it hears. Partitions differ in their first choice, which spreads the load.
     private Optional<Leadership> replicaOf(PartitionId id) {
-        List<NodeId> replicas = new ArrayList<>(metadata.get()
-                .leaderless()
-                .find(id)
-                .map(seating -> seating.current().stream().map(Seat::node).toList())
-                .orElse(List.of()));
+        List<NodeId> replicas = new ArrayList<>(metadata.get().leaderless().replicasOf(id));
         if (!replicas.isEmpty()) Collections.rotate(replicas, id.number() % replicas.size());
         return replicas.stream()
                 .filter(replica -> replica.equals(self) || node.isAlive(replica))

@@ -179,11 +179,7 @@ final class BulkCommands {
     }
 
     private static Stream<NodeId> nodes(Metadata metadata, PartitionId id) {
-        if (id.isLeaderless()) {
-            return Optional.ofNullable(metadata.leaderless().byId().get(id.placement())).stream()
-                    .flatMap(placement -> placement.partitions().get(id.number()).current().stream())
-                    .map(seat -> seat.node());
-        }
+        if (id.isLeaderless()) return metadata.leaderless().replicasOf(id).stream();
         return metadata.placements().find(id).stream()
                 .flatMap(state ->
                         Stream.concat(state.leader().stream().map(leader -> leader.node()), state.copies().stream()))

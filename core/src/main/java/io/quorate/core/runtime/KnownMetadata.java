@@ -5,7 +5,6 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.control.metadata.PartitionState;
-import io.quorate.core.control.metadata.Seat;
 import io.quorate.core.control.placement.Outage;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Node;
@@ -74,8 +73,7 @@ record KnownMetadata(NodeId self, Node node, SlotMap map, Transactions transacti
     public List<NodeId> copies(int partition) {
         PartitionId id = PartitionId.of(partition);
         if (id.isLeaderless()) {
-            return node.metadata().leaderless().find(id).stream()
-                    .flatMap(seating -> seating.current().stream().map(Seat::node))
+            return node.metadata().leaderless().replicasOf(id).stream()
                     .sorted(Comparator.comparing((NodeId copy) -> !copy.equals(self))
                             .thenComparingLong(node.distances()::rank))
                     .toList();

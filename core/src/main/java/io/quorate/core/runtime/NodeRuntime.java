@@ -29,11 +29,14 @@ import io.quorate.core.route.MetadataLeaders;
 import io.quorate.core.route.RouteConfig;
 import io.quorate.core.route.RouteEvent;
 import io.quorate.core.route.Router;
+import io.quorate.core.rpc.PeerChannel;
+import io.quorate.core.rpc.PeerService;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.ClusterShard;
 import io.quorate.core.shard.CommandObserver;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.ShardConfig;
+import io.quorate.core.shard.Transactions;
 import io.quorate.core.shard.cache.Caches;
 import io.quorate.core.shard.env.ShardEnv;
 import io.quorate.core.shard.readindex.ClusterFacts;
@@ -51,6 +54,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// One shard of a cluster's node, whole: control plane, replicas, router, request path and services. A process has one
@@ -143,39 +147,7 @@ public final class NodeRuntime {
                 callbacks,
                 router);
         router.serve(shard.shard());
-        ClusterDisks.join(node, shard.shard().storage().backpressure());
-        shard.shard().commitWait().measureWith(() -> allClocks(ports.nodeEnv()));
-        node.tables().measureWith(shard.shard().transactions().counts()::addTo);
-        shard.shard()
-                .transactions()
-                .network()
-                .join(self, node.shard(), partition -> leaderOf(routing.leaders(), partition), node.replicas()::carry);
-        shard.shard()
-                .transactions()
-                .stamps()
-                .allow(settings.setup().config().quorum().skewMax());
-        shard.shard().feeds().join(shard.shard().transactions().network(), node.replicas()::carry);
-        shard.shard().transactions().joinTurns(node.replicas()::carry);
-        WatchHandOvers.join(shard.shard().storage(), shard.shard().watches(), node::metadata, node.replicas()::carry);
-        shard.shard()
-                .followerReads()
-                .join(
-                        new ClusterFacts(
-                                self,
-                                node.shard(),
-                                other -> node.distances().isLocal(other),
-                                () -> node.metadata().index()),
-                        node.replicas()::carry);
-
-        shard.shard()
-                .caches()
-                .join(
-                        new Caches.Cluster(
-                                () -> peers,
-                                partition -> routing.leaders().of(partition).map(Leaders.Leadership::shard),
-                                map::runsCurrent),
-                        node.replicas()::carry);
-        shard.shard().idleTimes().join(self, () -> peers, node::isAlive, node.replicas()::carry);
+        joinShard(shard.shard(), routing.leaders(), ports.nodeEnv());
 
         // Services.
         backup = new ClusterBackup(
@@ -202,6 +174,30 @@ public final class NodeRuntime {
         loads = new ClusterLoads(self, node, shard, map);
         node.tables().distributeWith(loads);
         services.serve(shard.shard());
+    }
+
+    /// Connects the features of the request path to the cluster.
+    private void joinShard(Shard own, Leaders leaders, NodeEnv nodeEnv) {
+        Function<PeerService, PeerChannel> carriage = node.replicas()::carry;
+        Transactions transactions = own.transactions();
+        ClusterDisks.join(node, own.storage().backpressure());
+        own.commitWait().measureWith(() -> allClocks(nodeEnv));
+        node.tables().measureWith(transactions.counts()::addTo);
+        transactions.network().join(self, node.shard(), partition -> leaderOf(leaders, partition), carriage);
+        transactions.stamps().allow(settings.setup().config().quorum().skewMax());
+        own.feeds().join(transactions.network(), carriage);
+        transactions.joinTurns(carriage);
+        WatchHandOvers.join(own.storage(), own.watches(), node::metadata, carriage);
+        var facts = new ClusterFacts(
+                self,
+                node.shard(),
+                other -> node.distances().isLocal(other),
+                () -> node.metadata().index());
+        own.followerReads().join(facts, carriage);
+        var cluster = new Caches.Cluster(
+                () -> peers, partition -> leaders.of(partition).map(Leaders.Leadership::shard), map::runsCurrent);
+        own.caches().join(cluster, carriage);
+        own.idleTimes().join(self, () -> peers, node::isAlive, carriage);
     }
 
     /// Replays the commit log, then takes part in the cluster.

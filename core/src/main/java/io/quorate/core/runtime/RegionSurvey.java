@@ -3,7 +3,7 @@ package io.quorate.core.runtime;
 import io.quorate.core.clocks.ClockSurvey;
 import io.quorate.core.clocks.ClockTable;
 import io.quorate.core.control.metadata.Metadata;
-import io.quorate.core.control.metadata.Seat;
+import io.quorate.core.control.metadata.Seating;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.node.Node;
 import io.quorate.core.table.Geography;
@@ -52,11 +52,7 @@ record RegionSurvey(Node node, ClockSurvey clocks) {
                 ? metadata.leaderless().of(table.name()).stream()
                         .flatMap(placement -> placement.partitions().stream())
                         .map(seating -> new Geography.Part(
-                                Optional.empty(),
-                                regionsOf(seating.current().stream()
-                                        .map(Seat::node)
-                                        .toList()),
-                                List.of()))
+                                Optional.empty(), regionsOf(Seating.nodes(seating.current())), List.of()))
                 : metadata.placements().of(table.placement()).stream()
                         .flatMap(placement -> placement.partitions().stream())
                         .map(state -> new Geography.Part(

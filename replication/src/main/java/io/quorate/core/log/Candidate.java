@@ -7,19 +7,7 @@ import java.util.Optional;
 
 /// A replica in a partition that elects its own leader: stands for epochs, and changes the voters while it leads.
 /// [Election] decides when.
-final class Candidate {
-    private final ProcessId self;
-    private final Replica replica;
-    private final Electorate electorate;
-    private final Replica.Listener listener;
-
-    Candidate(ProcessId self, Replica replica, Electorate electorate, Replica.Listener listener) {
-        this.self = self;
-        this.replica = replica;
-        this.electorate = electorate;
-        this.listener = listener;
-    }
-
+record Candidate(ProcessId self, Replica replica, Electorate electorate, Replica.Listener listener) {
     /// The voters, as named by the log.
     List<NodeId> voters() {
         return electorate.voters();

@@ -3,18 +3,9 @@ package io.quorate.core.log;
 import io.quorate.core.commitlog.CommitLog;
 import io.quorate.core.commitlog.LogRecord;
 import io.quorate.core.wire.ByteSource;
-import io.quorate.core.wire.MalformedException;
 
 /// The journal of one partition, kept in its shard's commit log.
-public final class CommitLogJournal implements Journal {
-    private final CommitLog log;
-    private final int partition;
-
-    public CommitLogJournal(CommitLog log, int partition) {
-        this.log = log;
-        this.partition = partition;
-    }
-
+public record CommitLogJournal(CommitLog log, int partition) implements Journal {
     @Override
     public long record(JournalRecord record, boolean isUrgent) {
         Position position = record instanceof JournalRecord.Appended(Entry entry, long _) //

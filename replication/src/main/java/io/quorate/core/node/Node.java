@@ -28,6 +28,7 @@ import io.quorate.core.node.transport.ControlMessage;
 import io.quorate.core.node.transport.Detours;
 import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.node.transport.ShardNumber;
+import io.quorate.core.rpc.PeerService;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.OrderedStore;
@@ -102,7 +103,8 @@ public final class Node {
         this.rules = rules;
         self = process().node();
         detours = new Detours(self, env);
-        replicas = new Replicas(process(), shards.own(), detours, setup.config().leaseTerms(), rules, maker, log);
+        replicas = new Replicas(process(), shards.own(), env, setup.config().leaseTerms(), rules, maker, log);
+        replicas.outbox().sendThrough(detours);
         steward = shard().isFirst() ? newSteward(random) : null;
         sight = steward == null ? Briefing.NONE : steward;
         recycling = new Recycling(
@@ -121,12 +123,8 @@ public final class Node {
         Runnable touch = () -> replicas.touch(code);
         SystemPartition system = replicas.make(
                 code, ports -> new SystemPartition(setup, ports, store, env, random, rules, this::changed, touch));
-        return new Steward(
-                setup,
-                new Steward.Ports(detours, shards, this::send, this::send, this::propose),
-                rules,
-                replicas,
-                system);
+        var stewardPorts = new Steward.Ports(env, detours, shards, this::send, this::send, this::propose);
+        return new Steward(setup, stewardPorts, rules, replicas, system);
     }
 
     private Steward steward() {

@@ -79,9 +79,9 @@ final class Steward implements ClusterSight {
 
     /// The ways of a steward to the rest of its node.
     ///
-    /// @param detours the node's environment
     /// @param heartbeats sends the messages of the failure detector
     record Ports(
+            NodeEnv env,
             Detours detours,
             LocalShards shards,
             ControlLoop.Messenger messenger,
@@ -95,7 +95,7 @@ final class Steward implements ClusterSight {
         this.system = system;
         self = setup.newcomer().process();
         detours = ports.detours();
-        env = detours;
+        env = ports.env();
         messenger = ports.messenger();
         proposer = ports.proposer();
         membership = new Membership(

@@ -17,22 +17,13 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /// Answers the questions of other replicas from this node's copy.
-final class Answers {
+///
+/// @param open the rows that are on their way to other replicas; the caller keeps the list current
+record Answers(Site site, Ranges ranges, List<Spread> open) {
     private static final String CHANGED = "the replica set has changed";
     private static final String UNKNOWN = "the change of the replica set is not known here yet";
     /// Time between two looks at writes that are under way.
     private static final long LOOK_NANOS = 5_000_000;
-
-    private final Site site;
-    private final Ranges ranges;
-    private final List<Spread> open;
-
-    /// @param open the rows that are on their way to other replicas; the caller keeps the list current
-    Answers(Site site, Ranges ranges, List<Spread> open) {
-        this.open = open;
-        this.site = site;
-        this.ranges = ranges;
-    }
 
     /// @param then takes the answer, unless this copy refuses to work
     void answer(Question question, Consumer<Reply> then) {
@@ -97,24 +88,17 @@ final class Answers {
     /// Changes the marks of this copy, unless the replica sets have changed since the question came: a new replica may
     /// have learned the marks as they were before.
     private void mark(Question question, UnaryOperator<Marks> change, Consumer<Reply> refused, Runnable then) {
-        site.rows.run(
+        site.rows.whenDurable(
                 cells -> {
                     boolean isCurrent = question.version() >= site.seats().version();
                     if (isCurrent) cells.put(change.apply(cells.marks()));
                     return isCurrent;
                 },
-                new Copy.Outcome<OwnRows.Written<Boolean>>() {
-                    @Override
-                    public void durable(OwnRows.Written<Boolean> written) {
-                        if (written.result()) then.run();
-                        else refused(CHANGED);
-                    }
-
-                    @Override
-                    public void refused(String why) {
-                        refused.accept(new Reply.Refused(why));
-                    }
-                });
+                isCurrent -> {
+                    if (isCurrent) then.run();
+                    else refused.accept(new Reply.Refused(CHANGED));
+                },
+                why -> refused.accept(new Reply.Refused(why)));
     }
 
     private void afterWrites(List<Spread> writes, Runnable then) {
@@ -145,17 +129,8 @@ final class Answers {
     }
 
     private <T> void run(Copy.Step<T> step, Consumer<Reply> then, Function<T, Reply> reply) {
-        site.rows.run(step, new Copy.Outcome<OwnRows.Written<T>>() {
-            @Override
-            public void durable(OwnRows.Written<T> written) {
-                then.accept(reply.apply(written.result()));
-            }
-
-            @Override
-            public void refused(String why) {
-                then.accept(new Reply.Refused(why));
-            }
-        });
+        site.rows.whenDurable(
+                step, result -> then.accept(reply.apply(result)), why -> then.accept(new Reply.Refused(why)));
     }
 
     /// @param step merges the rows
@@ -194,17 +169,13 @@ final class Answers {
 
     /// Answers at once: the row is shown to nobody, so it need not be durable.
     private void has(RowKey row, Stamp stamp, Consumer<Reply> then) {
-        site.rows.run(
+        site.rows.whenApplied(
                 cells -> {
                     Cell known = cells.get(row);
                     return known != null && known.newest().compareTo(stamp) >= 0;
                 },
-                new Quiet<OwnRows.Written<Boolean>>() {
-                    @Override
-                    public void applied(OwnRows.Written<Boolean> read) {
-                        then.accept(new Reply.Has(read.result()));
-                    }
-                });
+                isThere -> then.accept(new Reply.Has(isThere)),
+                _ -> {});
     }
 
     private void version(long asked, Consumer<Reply> then) {

@@ -107,20 +107,18 @@ final class Comparison {
     /// Ends with the marks of both: this node has everything that the other one had, removals included, and may forget
     /// what the other one has forgotten. It may have missed the message that said so.
     private void end() {
-        site.rows.sync(() -> site.rows.run(
+        site.rows.sync(() -> site.rows.whenDurable(
                 cells -> {
                     Marks own = cells.marks();
                     Marks both = own.withClean(theirs.clean()).withStable(theirs.stable());
                     if (!both.equals(own)) cells.put(both);
                     return both.stable();
                 },
-                new Step<>() {
-                    @Override
-                    public void durable(OwnRows.Written<Long> written) {
-                        site.pruning.begin(written.result());
-                        then.accept(!isRefused);
-                    }
-                }));
+                stable -> {
+                    site.pruning.begin(stable);
+                    then.accept(!isRefused);
+                },
+                _ -> then.accept(false)));
     }
 
     private void ask(Ask ask, Consumer<Reply> onReply) {
@@ -164,24 +162,23 @@ final class Comparison {
     private void compare(Range range, List<Item> items) {
         SortedMap<RowKey, Long> theirs = new TreeMap<>();
         for (Item item : items) if (item.row().compareTo(range.from()) >= 0) theirs.put(item.row(), item.digest());
-        site.rows.run(cells -> cells.part(range.from(), range.to(), site.rules.limit(PAGE_ROWS, 1)), new Step<>() {
-            @Override
-            public void applied(OwnRows.Written<Found> read) {
-                Found part = read.result();
-                RowKey end = part.end().orElse(range.to());
-                SortedMap<RowKey, Long> wanted = new TreeMap<>(theirs.headMap(end));
-                List<RowKey> missing = new ArrayList<>();
-                part.rows().forEach((row, cell) -> {
-                    Long digest = wanted.get(row);
-                    if (digest == null) missing.add(row);
-                    else if (digest == Rowset.digest(row, cell)) wanted.remove(row);
-                });
-                fetch(wanted, missing, () -> {
-                    if (part.end().isEmpty()) next();
-                    else compare(new Range(end, range.to(), false), items);
-                });
-            }
-        });
+        site.rows.whenApplied(
+                cells -> cells.part(range.from(), range.to(), site.rules.limit(PAGE_ROWS, 1)),
+                part -> {
+                    RowKey end = part.end().orElse(range.to());
+                    SortedMap<RowKey, Long> wanted = new TreeMap<>(theirs.headMap(end));
+                    List<RowKey> missing = new ArrayList<>();
+                    part.rows().forEach((row, cell) -> {
+                        Long digest = wanted.get(row);
+                        if (digest == null) missing.add(row);
+                        else if (digest == Rowset.digest(row, cell)) wanted.remove(row);
+                    });
+                    fetch(wanted, missing, () -> {
+                        if (part.end().isEmpty()) next();
+                        else compare(new Range(end, range.to(), false), items);
+                    });
+                },
+                _ -> then.accept(false));
     }
 
     /// Fetches rows and merges them, then sends those that the other replica lacks.
@@ -199,7 +196,7 @@ final class Comparison {
                 then.accept(false);
                 return;
             }
-            site.rows.run(
+            site.rows.whenDurable(
                     cells -> {
                         SortedMap<RowKey, Cell> merged = new TreeMap<>();
                         boolean isOutdated = site.rows.isOutdated(cells, rows);
@@ -212,20 +209,16 @@ final class Comparison {
                         }
                         return merged;
                     },
-                    new Step<>() {
-                        @Override
-                        public void durable(OwnRows.Written<SortedMap<RowKey, Cell>> written) {
-                            rowsMended += rows.cells().size();
-                            written.result().forEach((row, cell) -> {
-                                if (!cell.equals(rows.cells().get(row))) missing.add(row);
-                            });
-                            // Rows that are not in the answer have gone meanwhile, unless there was no room.
-                            for (RowKey row : some)
-                                if (end.isEmpty() || row.compareTo(end.get()) < 0) wanted.remove(row);
-                            pace.took(
-                                    rows.bytes(), (double) leavesBegun / leafCount, () -> fetch(wanted, missing, done));
-                        }
-                    });
+                    merged -> {
+                        rowsMended += rows.cells().size();
+                        merged.forEach((row, cell) -> {
+                            if (!cell.equals(rows.cells().get(row))) missing.add(row);
+                        });
+                        // Rows that are not in the answer have gone meanwhile, unless there was no room.
+                        for (RowKey row : some) if (end.isEmpty() || row.compareTo(end.get()) < 0) wanted.remove(row);
+                        pace.took(rows.bytes(), (double) leavesBegun / leafCount, () -> fetch(wanted, missing, done));
+                    },
+                    _ -> then.accept(false));
         });
     }
 
@@ -235,29 +228,16 @@ final class Comparison {
             return;
         }
         List<RowKey> some = List.copyOf(missing.subList(0, Math.min(rowsAtOnce, missing.size())));
-        site.rows.run(cells -> Rowset.read(cells, some), new Step<>() {
-            @Override
-            public void applied(OwnRows.Written<Rowset.Part> read) {
-                missing.subList(0, read.result().count()).clear();
-                ask(new Ask.Store(Reason.REPAIR, read.result().rows()), reply -> {
-                    rowsMended += some.size();
-                    isRefused |= !(reply instanceof Reply.Done);
-                    send(missing, done);
-                });
-            }
-        });
-    }
-
-    /// A step whose refusal ends the comparison.
-    private class Step<T> implements Copy.Outcome<T> {
-        @Override
-        public void durable(T result) {
-            // Most steps go on as soon as they have taken effect.
-        }
-
-        @Override
-        public void refused(String why) {
-            then.accept(false);
-        }
+        site.rows.whenApplied(
+                cells -> Rowset.read(cells, some),
+                read -> {
+                    missing.subList(0, read.count()).clear();
+                    ask(new Ask.Store(Reason.REPAIR, read.rows()), reply -> {
+                        rowsMended += some.size();
+                        isRefused |= !(reply instanceof Reply.Done);
+                        send(missing, done);
+                    });
+                },
+                _ -> then.accept(false));
     }
 }

@@ -154,28 +154,21 @@ final class Filling {
     /// Learns what the others may have forgotten: at most what each of them has. Only the first answer counts, because
     /// rows that arrive from then on are refused by that measure.
     private void adopt(NodeId node, Marks theirs) {
-        site.rows.run(
+        site.rows.whenDurable(
                 cells -> {
                     if (cells.marks().floor() == 0) {
                         cells.put(Marks.of(theirs).withVersion(cells.marks().version()));
                     }
                     return cells.marks();
                 },
-                new Copy.Outcome<OwnRows.Written<Marks>>() {
-                    @Override
-                    public void durable(OwnRows.Written<Marks> written) {
-                        isBusy = false;
-                        site.stamps.keepAbove(theirs.floor());
-                        informed.add(node);
-                        site.uninformed(false);
-                        onInformed.run();
-                    }
-
-                    @Override
-                    public void refused(String why) {
-                        isBusy = false;
-                    }
-                });
+                _ -> {
+                    isBusy = false;
+                    site.stamps.keepAbove(theirs.floor());
+                    informed.add(node);
+                    site.uninformed(false);
+                    onInformed.run();
+                },
+                _ -> isBusy = false);
     }
 
     private void compared(NodeId node, boolean isDone) {

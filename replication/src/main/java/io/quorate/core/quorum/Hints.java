@@ -116,17 +116,13 @@ final class Hints {
                 .forEach(row -> hints.put(row.getKey(), row.getValue().newest().time()));
         tally.noted += hints.size();
         isChanged = true;
-        site.rows.run(
+        site.rows.whenApplied(
                 cells -> {
                     hints.forEach((row, time) -> cells.hint(node, row, time));
                     return true;
                 },
-                new Quiet<OwnRows.Written<Boolean>>() {
-                    @Override
-                    public void applied(OwnRows.Written<Boolean> written) {
-                        complete.remove(node);
-                    }
-                });
+                _ -> complete.remove(node),
+                _ -> {});
     }
 
     /// Sends the next rows to each node that can be reached.
@@ -171,24 +167,17 @@ final class Hints {
         }
         isReading = true;
         nextPageNanos = now + PAGE_PAUSE_NANOS;
-        site.rows.run(cells -> page(cells, tooOld), new Copy.Outcome<OwnRows.Written<Seen>>() {
-            @Override
-            public void applied(OwnRows.Written<Seen> read) {
-                isReading = false;
-                seen(read.result());
-            }
-
-            @Override
-            public void durable(OwnRows.Written<Seen> read) {
-                // The next page does not depend on the disk.
-            }
-
-            @Override
-            public void refused(String why) {
-                isReading = false;
-                isChanged = true; // the same page is read again
-            }
-        });
+        // The next page does not depend on the disk.
+        site.rows.whenApplied(
+                cells -> page(cells, tooOld),
+                page -> {
+                    isReading = false;
+                    seen(page);
+                },
+                _ -> {
+                    isReading = false;
+                    isChanged = true; // the same page is read again
+                });
     }
 
     private Seen page(Copy.Cells cells, long tooOld) {
@@ -230,7 +219,7 @@ final class Hints {
 
     private void deliver(NodeId node) {
         complete.add(node); // unless a hint is added from now on
-        site.rows.run(
+        site.rows.whenDurable(
                 cells -> {
                     SortedMap<RowKey, Long> hints = new TreeMap<>();
                     for (Copy.Hint hint : cells.hints(node, FIRST_ROW, site.rules.limit(ROWS_AT_ONCE, 1))) {
@@ -243,24 +232,18 @@ final class Hints {
                     }
                     return new Due(sent, read.rows());
                 },
-                new Copy.Outcome<OwnRows.Written<Due>>() {
-                    @Override
-                    public void durable(OwnRows.Written<Due> read) {
-                        Due due = read.result();
-                        if (due.hints().isEmpty()) {
-                            sent(node, COUNT_MAX);
-                            busy.remove(node);
-                            return;
-                        }
-                        complete.remove(node);
-                        send(node, due);
-                    }
-
-                    @Override
-                    public void refused(String why) {
-                        complete.remove(node);
+                due -> {
+                    if (due.hints().isEmpty()) {
+                        sent(node, COUNT_MAX);
                         busy.remove(node);
+                        return;
                     }
+                    complete.remove(node);
+                    send(node, due);
+                },
+                _ -> {
+                    complete.remove(node);
+                    busy.remove(node);
                 });
     }
 
@@ -283,23 +266,16 @@ final class Hints {
     }
 
     private void drop(NodeId node, Due due) {
-        site.rows.run(
+        site.rows.whenDurable(
                 cells -> {
                     due.hints().forEach((row, time) -> cells.dropHint(node, row, time));
                     return true;
                 },
-                new Copy.Outcome<OwnRows.Written<Boolean>>() {
-                    @Override
-                    public void durable(OwnRows.Written<Boolean> written) {
-                        sent(node, due.hints().size());
-                        busy.remove(node);
-                    }
-
-                    @Override
-                    public void refused(String why) {
-                        busy.remove(node);
-                    }
-                });
+                _ -> {
+                    sent(node, due.hints().size());
+                    busy.remove(node);
+                },
+                _ -> busy.remove(node));
     }
 
     private void sent(NodeId node, int hints) {

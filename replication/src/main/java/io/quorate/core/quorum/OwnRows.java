@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The rows of this node's copy, with the digests of its [Leaves].
@@ -79,6 +80,34 @@ final class OwnRows {
 
     /// The rows that a step has written, beside its result.
     record Written<T>(T result, Rowset rows) {}
+
+    /// Runs a step, and hands its result on in the same turn in which it takes effect.
+    <T> void whenApplied(Copy.Step<T> step, Consumer<T> then, Consumer<String> refused) {
+        run(step, new Callbacks<>(then, _ -> {}, refused));
+    }
+
+    /// Runs a step, and hands its result on once the rows that it has written and read are durable.
+    <T> void whenDurable(Copy.Step<T> step, Consumer<T> then, Consumer<String> refused) {
+        run(step, new Callbacks<>(_ -> {}, then, refused));
+    }
+
+    private record Callbacks<T>(Consumer<T> onApplied, Consumer<T> onDurable, Consumer<String> onRefused)
+            implements Copy.Outcome<Written<T>> {
+        @Override
+        public void applied(Written<T> written) {
+            onApplied.accept(written.result());
+        }
+
+        @Override
+        public void durable(Written<T> written) {
+            onDurable.accept(written.result());
+        }
+
+        @Override
+        public void refused(String why) {
+            onRefused.accept(why);
+        }
+    }
 
     /// Runs a step, and notes what it writes.
     <T> void run(Copy.Step<T> step, Copy.Outcome<Written<T>> outcome) {

@@ -43,7 +43,7 @@ final class Pruning {
 
     private void prune(int leaf, RowKey from, long stable) {
         RowKey to = rows.leaves().from(leaf + 1);
-        rows.run(
+        rows.whenDurable(
                 cells -> {
                     Found part = cells.part(from, to, PAGE_ROWS);
                     part.rows().forEach((row, cell) -> {
@@ -53,20 +53,10 @@ final class Pruning {
                     });
                     return part.end().orElse(to);
                 },
-                new Copy.Outcome<OwnRows.Written<RowKey>>() {
-                    @Override
-                    public void durable(OwnRows.Written<RowKey> written) {
-                        RowKey next = written.result();
-                        env.schedule(0, () -> {
-                            if (next.equals(to)) next(leaf + 1, stable);
-                            else prune(leaf, next, stable);
-                        });
-                    }
-
-                    @Override
-                    public void refused(String why) {
-                        isUnderWay = false;
-                    }
-                });
+                next -> env.schedule(0, () -> {
+                    if (next.equals(to)) next(leaf + 1, stable);
+                    else prune(leaf, next, stable);
+                }),
+                _ -> isUnderWay = false);
     }
 }

@@ -93,21 +93,16 @@ public final class QuorumReplica {
     /// again.
     public void start() {
         isStarted = true;
-        site.rows.run(Copy.Cells::marks, new Copy.Outcome<OwnRows.Written<Marks>>() {
-            @Override
-            public void durable(OwnRows.Written<Marks> read) {
-                site.stamps.keepAbove(read.result().floor());
-                site.rows.count();
-                refusedBelow = read.result().version();
-                isLoaded = true;
-                takePart();
-            }
-
-            @Override
-            public void refused(String why) {
-                isStarted = false;
-            }
-        });
+        site.rows.whenDurable(
+                Copy.Cells::marks,
+                marks -> {
+                    site.stamps.keepAbove(marks.floor());
+                    site.rows.count();
+                    refusedBelow = marks.version();
+                    isLoaded = true;
+                    takePart();
+                },
+                _ -> isStarted = false);
     }
 
     /// Does what the replica sets ask of this node, once it knows its rows, and sets that are as new as it has told
@@ -191,8 +186,7 @@ public final class QuorumReplica {
     /// rows at once, whatever the pace of its [Filling] and the room on its disk.
     private void compareWithNext() {
         long now = site.env.monotonicNanos();
-        boolean isNew = site.seats().next().contains(site.node())
-                && !site.seats().current().contains(site.node());
+        boolean isNew = site.seats().isNewcomer(site.node());
         if (isNew || site.env.fillPace().isWaiting()) return;
         if (comparison != null
                 || now - comparedNanos < site.config.compareTime().toNanos()) return;

@@ -77,24 +77,15 @@ final class Ranges {
     }
 
     private void read(RowKey from, RowKey to, Each each, Runnable then, Consumer<String> refused) {
-        rows.run(cells -> cells.part(from, to, pageRows), new Copy.Outcome<>() {
-            @Override
-            public void applied(OwnRows.Written<Found> read) {
-                Found part = read.result();
-                part.rows().forEach((row, cell) -> each.row(row, Rowset.digest(row, cell)));
-                part.end().ifPresentOrElse(next -> env.schedule(0, () -> read(next, to, each, then, refused)), then);
-            }
-
-            @Override
-            public void durable(OwnRows.Written<Found> read) {
-                // Digests need not be durable: what a crash takes is found again by a later comparison.
-            }
-
-            @Override
-            public void refused(String why) {
-                refused.accept(why);
-            }
-        });
+        // Digests need not be durable: what a crash takes is found again by a later comparison.
+        rows.whenApplied(
+                cells -> cells.part(from, to, pageRows),
+                part -> {
+                    part.rows().forEach((row, cell) -> each.row(row, Rowset.digest(row, cell)));
+                    if (part.end().isEmpty()) then.run();
+                    else env.schedule(0, () -> read(part.end().get(), to, each, then, refused));
+                },
+                refused);
     }
 
     /// Neighbouring parts with about as many rows each. When there are too many parts, each two become one.

@@ -70,19 +70,14 @@ final class Read {
     }
 
     void begin() {
-        site.rows.run(scope::read, new Copy.Outcome<>() {
-            @Override
-            public void durable(OwnRows.Written<Found> read) {
-                own = read.result();
-                answered(site.node(), own);
-                askOthers();
-            }
-
-            @Override
-            public void refused(String why) {
-                fail(why);
-            }
-        });
+        site.rows.whenDurable(
+                scope::read,
+                read -> {
+                    own = read;
+                    answered(site.node(), own);
+                    askOthers();
+                },
+                this::fail);
         if (isDone) return;
         hedge(site.env.monotonicNanos());
         site.answerTimes.begin(
@@ -153,7 +148,7 @@ final class Read {
                 .flatMap(its -> its.end().stream())
                 .min(RowKey::compareTo)
                 .orElseGet(scope::to);
-        site.rows.run(cells -> merge(cells, end), new Repair());
+        site.rows.whenDurable(cells -> merge(cells, end), this::onMerged, answer::refused);
     }
 
     /// @return empty if a replica has answered with rows that lack removals
@@ -172,56 +167,47 @@ final class Read {
         return Optional.of(new Merged(all, cells.marks().clean()));
     }
 
-    private final class Repair implements Copy.Outcome<OwnRows.Written<Optional<Merged>>> {
-        @Override
-        public void durable(OwnRows.Written<Optional<Merged>> written) {
-            // Rows that were on their way while removals were forgotten are outdated, and the next ones are not.
-            if (written.result().isPresent()) spread(written.result().get());
-            else if (round < ROUNDS_MAX) again();
-            else refused("a replica has answered with outdated rows");
-        }
+    private void onMerged(Optional<Merged> merged) {
+        // Rows that were on their way while removals were forgotten are outdated, and the next ones are not.
+        if (merged.isPresent()) spread(merged.get());
+        else if (round < ROUNDS_MAX) again();
+        else answer.refused("a replica has answered with outdated rows");
+    }
 
-        private void spread(Merged merged) {
-            SortedMap<RowKey, Cell> missing = new TreeMap<>();
-            SortedSet<NodeId> holders = new TreeSet<>();
-            holders.add(site.node());
-            found.forEach((node, its) -> {
-                if (holdsAll(its, merged)) holders.add(node);
-                if (holders.contains(node)) return;
-                merged.found().rows().forEach((row, cell) -> {
-                    if (!cell.equals(its.rows().get(row))) missing.put(row, cell);
-                });
+    private void spread(Merged merged) {
+        SortedMap<RowKey, Cell> missing = new TreeMap<>();
+        SortedSet<NodeId> holders = new TreeSet<>();
+        holders.add(site.node());
+        found.forEach((node, its) -> {
+            if (holdsAll(its, merged)) holders.add(node);
+            if (holders.contains(node)) return;
+            merged.found().rows().forEach((row, cell) -> {
+                if (!cell.equals(its.rows().get(row))) missing.put(row, cell);
             });
-            var rows = new Rowset(missing, merged.clean());
-            boolean isOrdered = 2 * writers > site.seats().current().size();
-            Reason reason = isOrdered ? Reason.READ : Reason.REPAIR;
-            var spread = new Spread(site, reason, rows, writers, null, new Spread.Listener() {
-                @Override
-                public void spread(
-                        SortedSet<NodeId> has, Optional<SortedMap<RowKey, Cell>> had, Optional<Stamp> highest) {
-                    if (highest.isPresent() && round < ROUNDS_MAX) again();
-                    else answer.done(merged.found(), new TreeSet<>(found.keySet()));
-                }
+        });
+        var rows = new Rowset(missing, merged.clean());
+        boolean isOrdered = 2 * writers > site.seats().current().size();
+        Reason reason = isOrdered ? Reason.READ : Reason.REPAIR;
+        var spread = new Spread(site, reason, rows, writers, null, new Spread.Listener() {
+            @Override
+            public void spread(SortedSet<NodeId> has, Optional<SortedMap<RowKey, Cell>> had, Optional<Stamp> highest) {
+                if (highest.isPresent() && round < ROUNDS_MAX) again();
+                else answer.done(merged.found(), new TreeSet<>(found.keySet()));
+            }
 
-                @Override
-                public void failed(SortedSet<NodeId> has) {
-                    answer.refused("replicas differ, and only " + has.size() + " could be brought up to date");
-                }
-            });
-            begun.accept(spread);
-            for (NodeId node : holders) spread.heldBy(node, Optional.empty());
-            spread.begin();
-        }
+            @Override
+            public void failed(SortedSet<NodeId> has) {
+                answer.refused("replicas differ, and only " + has.size() + " could be brought up to date");
+            }
+        });
+        begun.accept(spread);
+        for (NodeId node : holders) spread.heldBy(node, Optional.empty());
+        spread.begin();
+    }
 
-        private static boolean holdsAll(Found its, Merged merged) {
-            return merged.found().rows().entrySet().stream()
-                    .allMatch(row -> row.getValue().equals(its.rows().get(row.getKey())));
-        }
-
-        @Override
-        public void refused(String why) {
-            answer.refused(why);
-        }
+    private static boolean holdsAll(Found its, Merged merged) {
+        return merged.found().rows().entrySet().stream()
+                .allMatch(row -> row.getValue().equals(its.rows().get(row.getKey())));
     }
 
     private void again() {

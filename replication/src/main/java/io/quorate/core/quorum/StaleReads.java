@@ -10,19 +10,10 @@ import java.util.random.RandomGenerator;
 /// the way there. The client is as far from a replica as the nearest other replica is.
 ///
 /// @see <a href="https://arxiv.org/abs/1204.6082">Bailis et al. 2012, model "WARS"</a>
-final class StaleReads {
-    private final List<TimedWrite> writes;
-    private final int readers;
-    private final RandomGenerator random;
-
-    /// @param writes the newest writes, at least one
-    /// @param readers number of replicas that a read asks, drawn out of all that can be reached
-    StaleReads(List<TimedWrite> writes, int readers, RandomGenerator random) {
-        this.writes = writes;
-        this.readers = readers;
-        this.random = random;
-    }
-
+///
+/// @param writes the newest writes, at least one
+/// @param readers number of replicas that a read asks, drawn out of all that can be reached
+record StaleReads(List<TimedWrite> writes, int readers, RandomGenerator random) {
     /// Predicts the outcome of many reads. Each draws its delays from all writes.
     void predict(int readCount, LeaderlessFigures into) {
         for (int i = 0; i < readCount; i++) into.predicted(lateNanos(any(), true));

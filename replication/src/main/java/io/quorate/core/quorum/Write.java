@@ -22,24 +22,10 @@ import org.jspecify.annotations.Nullable;
 /// clocks say, if `w + w > n`. A third round is not needed: what is higher by then was written at the same time.
 ///
 /// @param <T> the result
-final class Write<T> {
-    private final Site site;
-    private final SortedSet<RowKey> premise;
-    private final int wanted;
-    private final Answer<T> answer;
-    private final Consumer<Spread> begun;
-
-    /// @param premise rows that the result depends on: other replicas compare theirs
-    /// @param wanted number of replicas that must have the write
-    /// @param begun takes each round when it begins
-    Write(Site site, SortedSet<RowKey> premise, int wanted, Answer<T> answer, Consumer<Spread> begun) {
-        this.site = site;
-        this.premise = premise;
-        this.wanted = wanted;
-        this.answer = answer;
-        this.begun = begun;
-    }
-
+/// @param premise rows that the result depends on: other replicas compare theirs
+/// @param wanted number of replicas that must have the write
+/// @param begun takes each round when it begins
+record Write<T>(Site site, SortedSet<RowKey> premise, int wanted, Answer<T> answer, Consumer<Spread> begun) {
     /// @param step reads the own copy, and writes cells with stamps of this process
     void begin(Copy.Step<T> step) {
         SortedSet<NodeId> reachable = new TreeSet<>();

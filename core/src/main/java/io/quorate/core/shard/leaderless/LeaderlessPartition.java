@@ -50,6 +50,56 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
+import static io.quorate.core.control.metadata.Seating.nodes;
+
+import io.quorate.core.control.metadata.Change;
+import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.Seat;
+import io.quorate.core.control.metadata.Seating;
+import io.quorate.core.identity.Distances;
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.log.Reception;
+import io.quorate.core.merge.Cell;
+import io.quorate.core.node.host.Fills;
+import io.quorate.core.node.host.LeaderlessCopy;
+import io.quorate.core.node.host.LeaderlessPorts;
+import io.quorate.core.quorum.DiscardPart;
+import io.quorate.core.quorum.Edits;
+import io.quorate.core.quorum.FillPace;
+import io.quorate.core.quorum.QuorumCodec;
+import io.quorate.core.quorum.QuorumConfig;
+import io.quorate.core.quorum.QuorumEnv;
+import io.quorate.core.quorum.QuorumMessage;
+import io.quorate.core.quorum.QuorumReplica;
+import io.quorate.core.quorum.Seats;
+import io.quorate.core.quorum.Stamps;
+import io.quorate.core.rule.Rule;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.shard.env.ShardEnv;
+import io.quorate.core.shard.partition.Partition;
+import io.quorate.core.shard.partition.PartitionContext;
+import io.quorate.core.shard.partition.Partitions;
+import io.quorate.core.shard.slots.SlotMap;
+import io.quorate.core.shard.slots.SlotRange;
+import io.quorate.core.store.OrderedStore;
+import io.quorate.core.store.RowKey;
+import io.quorate.core.store.WriteSet;
+import io.quorate.core.table.Conflict;
+import io.quorate.core.table.Durability;
+import io.quorate.core.table.LeaderlessFigures;
+import io.quorate.core.table.Replication;
+import io.quorate.core.table.Table;
+import io.quorate.core.table.TableFigures;
+import io.quorate.core.time.HybridTime;
+import io.quorate.core.time.RecentCount;
+import io.quorate.core.wire.ByteSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// A node's copy of a partition without a leader: its rows, and the replica above them.
 ///
@@ -246,10 +296,6 @@ public final class LeaderlessPartition implements LeaderlessCopy {
 
     private static Seats seats(Seating seating) {
         return new Seats(seating.version(), nodes(seating.current()), nodes(seating.next()), nodes(seating.absent()));
-    }
-
-    private static List<NodeId> nodes(List<Seat> seats) {
-        return seats.stream().map(Seat::node).toList();
     }
 
     /// Finds out whether the rows belong to this node's seat, and begins with them or without any.

@@ -492,11 +492,7 @@ public final class TableMap implements SlotMap {
 
     @Override
     public String nameOf(NodeId node) {
-        return newest.get()
-                .members()
-                .find(node)
-                .map(member -> member.description().name())
-                .orElse(node.toString());
+        return newest.get().members().nameOf(node);
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.quorate.core.control.bootstrap;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.control.metadata.Change;
 import io.quorate.core.control.metadata.ChangeCodec;
-import io.quorate.core.control.metadata.Fields;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
@@ -62,18 +62,13 @@ public sealed interface ArrivalMessage {
         return Optional.of(
                 switch (what) {
                     case 1 -> new Asked();
-                    case 2 -> new Told(Optional.of(founding(source)), Seed.rest(source));
+                    case 2 -> new Told(Optional.of(Standing.founding(source)), Seed.rest(source));
                     case 3 -> new Told(Optional.empty());
                     case 4 -> new Doubted();
                     case 5 -> new Vouched(Fields.flag(source));
                     case 6 -> new Reached(FolderHistory.Run.decode(source));
                     default -> throw new MalformedException(what + " is no known kind of arrival message");
                 });
-    }
-
-    private static Change.Formed founding(ByteSource source) {
-        if (ChangeCodec.decode(source) instanceof Change.Formed formed) return formed;
-        throw new MalformedException("the first change of a cluster does not form it");
     }
 
     /// Encodes the message as a frame.

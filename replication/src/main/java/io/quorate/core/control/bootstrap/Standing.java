@@ -1,8 +1,8 @@
 package io.quorate.core.control.bootstrap;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.control.metadata.Change;
 import io.quorate.core.control.metadata.ChangeCodec;
-import io.quorate.core.control.metadata.Fields;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.wire.ByteSink;
@@ -114,7 +114,7 @@ public record Standing(NodeId node, long starts, Optional<NodeId> pledgedTo, Opt
                 Seed.rest(source));
     }
 
-    private static Change.Formed founding(ByteSource source) {
+    static Change.Formed founding(ByteSource source) {
         if (ChangeCodec.decode(source) instanceof Change.Formed formed) return formed;
         throw new MalformedException("the first change of a cluster does not form it");
     }

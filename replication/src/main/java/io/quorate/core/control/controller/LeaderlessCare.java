@@ -20,18 +20,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Places the partitions of tables without leaders, and moves their replicas when nodes join or leave.
-final class LeaderlessCare {
-    private final Metadata metadata;
-    private final Ring ring;
-    private final LeaderChoice choice;
-
-    /// @param ring places replicas on all nodes that take part
-    LeaderlessCare(Metadata metadata, Ring ring, LeaderChoice choice) {
-        this.metadata = metadata;
-        this.ring = ring;
-        this.choice = choice;
-    }
-
+///
+/// @param ring places replicas on all nodes that take part
+record LeaderlessCare(Metadata metadata, Ring ring, LeaderChoice choice) {
     /// The next changes.
     ///
     /// @param standIns places the replicas of new tables

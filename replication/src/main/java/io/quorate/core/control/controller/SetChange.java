@@ -27,19 +27,7 @@ import java.util.function.Predicate;
 ///
 /// Replicas are added before others are removed, so there are never fewer copies than before, however long a step
 /// takes.
-final class SetChange {
-    private final Metadata metadata;
-    private final Trust trust;
-    private final LeaderChoice choice;
-    private final Rules rules;
-
-    SetChange(Metadata metadata, Trust trust, LeaderChoice choice, Rules rules) {
-        this.metadata = metadata;
-        this.trust = trust;
-        this.choice = choice;
-        this.rules = rules;
-    }
-
+record SetChange(Metadata metadata, Trust trust, LeaderChoice choice, Rules rules) {
     /// Completes a step that was begun; empty if none is under way, or it must wait.
     Optional<Change> continued(
             PartitionId partition, PartitionState state, PartitionReport report, List<NodeId> wanted) {

@@ -50,6 +50,11 @@ public record LeaderlessPlacements(int lastId, SortedMap<Integer, LeaderlessPlac
         return Optional.of(placement.partitions().get(id.number()));
     }
 
+    /// The nodes of a partition's current replica set; none if there is no such partition.
+    public List<NodeId> replicasOf(PartitionId id) {
+        return find(id).map(seating -> Seating.nodes(seating.current())).orElse(List.of());
+    }
+
     /// True if a partition existed and was dropped.
     public boolean hasEnded(PartitionId id) {
         return id.isLeaderless() && id.placement() <= lastId && !byId.containsKey(id.placement());

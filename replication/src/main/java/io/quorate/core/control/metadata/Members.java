@@ -23,6 +23,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// All nodes that ever belonged to the cluster, with the rules by which they join, restart and leave.
@@ -47,9 +49,7 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
 
     /// All nodes but the removed ones.
     public SortedSet<NodeId> present() {
-        SortedSet<NodeId> present = new TreeSet<>(byId.keySet());
-        present.removeIf(id -> !isPresent(id));
-        return present;
+        return ids(member -> !member.is(REMOVED));
     }
 
     /// The number of shards that all nodes run, as they have described themselves.
@@ -63,23 +63,21 @@ public record Members(SortedMap<NodeId, Member> byId, OptionalLong repairAfterMi
 
     /// The nodes that wait for a share of the data.
     public SortedSet<NodeId> spares() {
-        SortedSet<NodeId> spares = new TreeSet<>();
-        for (Member member : byId.values()) if (member.is(SPARE)) spares.add(member.id());
-        return spares;
+        return ids(member -> member.is(SPARE));
     }
 
     /// The members without weight.
     public SortedSet<NodeId> frontEnds() {
-        SortedSet<NodeId> nodes = new TreeSet<>();
-        for (Member member : byId.values()) if (member.isFrontEnd()) nodes.add(member.id());
-        return nodes;
+        return ids(Member::isFrontEnd);
     }
 
     /// The nodes that may stay silent without harm: spares, front ends, and dead members.
     public SortedSet<NodeId> dispensable() {
-        SortedSet<NodeId> nodes = spares();
-        for (Member member : byId.values()) if (member.isDead() || member.isFrontEnd()) nodes.add(member.id());
-        return nodes;
+        return ids(member -> member.is(SPARE) || member.isDead() || member.isFrontEnd());
+    }
+
+    private SortedSet<NodeId> ids(Predicate<Member> which) {
+        return byId.values().stream().filter(which).map(Member::id).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /// The condition of a node; fit if it never belonged to the cluster.

@@ -262,12 +262,8 @@ public record Placements(int lastId, SortedMap<Integer, Placement> byId, int ran
     }
 
     Placements changed(PartitionId id, UnaryOperator<PartitionState> change) {
-        Placement placement = byId.get(id.placement());
-        if (placement == null || id.number() >= placement.partitions().size()) {
-            throw new RefusedException("there is no partition " + id);
-        }
-        PartitionState state = placement.partitions().get(id.number());
-        return with(placement.with(id.number(), change.apply(state)));
+        PartitionState state = find(id).orElseThrow(() -> new RefusedException("there is no partition " + id));
+        return with(Objects.requireNonNull(byId.get(id.placement())).with(id.number(), change.apply(state)));
     }
 
     Placements reshared(PartitionId id, UnaryOperator<Spans.Share> change) {

@@ -79,22 +79,10 @@ public record TableEntry(
             throw new IllegalArgumentException("a table that is " + phase + " and was " + former);
     }
 
-    /// An entry that is no task.
-    public TableEntry(
-            Table table,
-            Optional<Table> former,
-            long version,
-            long wish,
-            Phase phase,
-            SortedSet<Integer> open,
-            SortedMap<Integer, Integer> moved) {
-        this(table, former, version, wish, phase, open, moved, List.of());
-    }
-
     /// An entry of a table of which no key has moved.
     public TableEntry(
             Table table, Optional<Table> former, long version, long wish, Phase phase, SortedSet<Integer> open) {
-        this(table, former, version, wish, phase, open, Collections.emptySortedMap());
+        this(table, former, version, wish, phase, open, Collections.emptySortedMap(), List.of());
     }
 
     /// An entry of a table that does not move.
@@ -135,13 +123,13 @@ public record TableEntry(
 
     /// The entry with fewer open partitions, but at least one.
     TableEntry with(SortedSet<Integer> stillOpen) {
-        return new TableEntry(table, former, version, wish, phase, stillOpen, moved);
+        return new TableEntry(table, former, version, wish, phase, stillOpen, moved, List.of());
     }
 
     /// The entry after more keys of an old partition have left.
     TableEntry with(int number, int endSlot, boolean areGathered) {
-        return new TableEntry(
-                table, former, version, wish, phase, open, Sorted.with(moved, number, placeOf(endSlot, areGathered)));
+        SortedMap<Integer, Integer> further = Sorted.with(moved, number, placeOf(endSlot, areGathered));
+        return new TableEntry(table, former, version, wish, phase, open, further, List.of());
     }
 
     private static int placeOf(int slot, boolean isGathered) {

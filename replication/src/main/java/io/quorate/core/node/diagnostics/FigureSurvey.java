@@ -1,8 +1,6 @@
 package io.quorate.core.node.diagnostics;
 
-import io.quorate.core.control.metadata.LeaderlessPlacement;
 import io.quorate.core.control.metadata.PartitionId;
-import io.quorate.core.control.metadata.Placement;
 import io.quorate.core.control.metadata.TableEntry;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ShardId;
@@ -11,10 +9,8 @@ import io.quorate.core.node.host.HostedReplica;
 import io.quorate.core.node.transport.ControlMessage;
 import io.quorate.core.rpc.PeerCalls;
 import io.quorate.core.rpc.RequestId;
-import io.quorate.core.table.Table;
 import io.quorate.core.table.TableFigures;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -77,17 +73,10 @@ public final class FigureSurvey {
                 .tables()
                 .find(question.table())
                 .map(TableEntry::table)
-                .flatMap(this::placementOf)
+                .flatMap(ports.metadata()::placementOf)
                 .ifPresent(placement -> measure(placement, question.table(), figures));
         further.accept(question.table(), figures);
         ports.send(from, new ControlMessage.FiguresTold(question.start(), question.number(), figures));
-    }
-
-    /// The placement that has the table's keys. A table without leaders has its own.
-    private Optional<Integer> placementOf(Table table) {
-        return table.quorum().isPresent()
-                ? ports.metadata().leaderless().of(table.name()).map(LeaderlessPlacement::id)
-                : ports.metadata().placements().of(table.placement()).map(Placement::id);
     }
 
     private void measure(int placement, String table, TableFigures into) {

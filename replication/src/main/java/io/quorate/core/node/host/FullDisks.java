@@ -3,7 +3,6 @@ package io.quorate.core.node.host;
 import io.quorate.core.commitlog.DiskState;
 import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.control.metadata.PartitionId;
-import io.quorate.core.control.metadata.Seat;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Supply;
@@ -199,17 +198,8 @@ public final class FullDisks implements PeerService {
     private List<NodeId> replicasOf(int partition) {
         if (partition <= PartitionId.SYSTEM.code()) return List.of();
         PartitionId id = PartitionId.of(partition);
-        return id.isLeaderless()
-                ? metadata.get()
-                        .leaderless()
-                        .find(id)
-                        .map(seating ->
-                                seating.current().stream().map(Seat::node).toList())
-                        .orElse(List.of())
-                : metadata.get()
-                        .placements()
-                        .find(id)
-                        .map(state -> state.current().nodes())
-                        .orElse(List.of());
+        if (id.isLeaderless()) return metadata.get().leaderless().replicasOf(id);
+        var state = metadata.get().placements().find(id);
+        return state.map(its -> its.current().nodes()).orElse(List.of());
     }
 }

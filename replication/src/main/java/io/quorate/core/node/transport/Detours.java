@@ -1,6 +1,5 @@
 package io.quorate.core.node.transport;
 
-import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.membership.Membership;
 import io.quorate.core.membership.Row;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 /// frame:  | kind u8 | length u32 | from | to | is urgent u8 | frame |
 /// ```
-public final class Detours implements NodeEnv {
+public final class Detours implements Outbox.Sender {
     public static final int KIND = 253;
 
     /// Interval at which the detours are chosen anew: that of the reports on which nodes hear each other.
@@ -141,47 +140,5 @@ public final class Detours implements NodeEnv {
         if (to.equals(self)) return Optional.of(new Arrived(from, frame));
         env.send(to, wrapped(from, to, frame, isUrgent), isUrgent);
         return Optional.empty();
-    }
-
-    // ---- Passed through unchanged ----
-
-    @Override
-    public long monotonicNanos() {
-        return env.monotonicNanos();
-    }
-
-    @Override
-    public long wallMicros() {
-        return env.wallMicros();
-    }
-
-    @Override
-    public void schedule(long delayNanos, Runnable task) {
-        env.schedule(delayNanos, task);
-    }
-
-    @Override
-    public void scheduleTick(long periodNanos, Runnable task) {
-        env.scheduleTick(periodNanos, task);
-    }
-
-    @Override
-    public int level(NodeId node) {
-        return env.level(node);
-    }
-
-    @Override
-    public void roomChanged() {
-        env.roomChanged();
-    }
-
-    @Override
-    public void changed(Metadata metadata) {
-        env.changed(metadata);
-    }
-
-    @Override
-    public void failed(String why) {
-        env.failed(why);
     }
 }

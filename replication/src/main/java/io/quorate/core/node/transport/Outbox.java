@@ -1,5 +1,6 @@
 package io.quorate.core.node.transport;
 
+import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.wire.ByteSink;
@@ -26,6 +27,11 @@ public final class Outbox {
 
     /// Longest time that a frame waits for others to the same peer.
     static final long PATIENCE_NANOS = 1_000_000;
+
+    /// Sends a frame, as [NodeEnv#send] does.
+    public interface Sender {
+        void send(NodeId to, byte[] frame, boolean isUrgent);
+    }
 
     /// Frames that are sent in order.
     private final class Lane {
@@ -64,14 +70,14 @@ public final class Outbox {
             }
             for (ShardId peer : peers) {
                 ByteSink frame = frames.remove(peer);
-                if (frame != null) env.send(peer.node(), frame.toByteArray(), isUrgent);
+                if (frame != null) sender.send(peer.node(), frame.toByteArray(), isUrgent);
             }
         }
 
         void flush() {
-            for (Full each : full) env.send(each.peer.node(), each.frame, isUrgent);
+            for (Full each : full) sender.send(each.peer.node(), each.frame, isUrgent);
             full.clear();
-            frames.forEach((peer, frame) -> env.send(peer.node(), frame.toByteArray(), isUrgent));
+            frames.forEach((peer, frame) -> sender.send(peer.node(), frame.toByteArray(), isUrgent));
             frames.clear();
         }
     }
@@ -87,15 +93,22 @@ public final class Outbox {
     /// Frames that nobody waits for. They leave with others to the same peer, or alone after a while.
     private final Lane patient;
 
+    private Sender sender;
     private boolean isPatienceEnding;
 
     public Outbox(ShardId self, NodeEnv env, Rules rules) {
         this.self = self;
         this.env = env;
+        sender = env::send;
         int bytesMax = rules.limit(FRAME_BYTES_MAX, 64);
         usual = new Lane(false, bytesMax);
         local = new Lane(false, bytesMax);
         patient = new Lane(false, bytesMax);
+    }
+
+    /// Sends all frames through another sender than the node's environment.
+    public void sendThrough(Sender other) {
+        sender = other;
     }
 
     /// The frame for messages to a peer in this turn.
