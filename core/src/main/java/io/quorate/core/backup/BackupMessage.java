@@ -1,5 +1,6 @@
 package io.quorate.core.backup;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.log.SnapshotChunk;
 import io.quorate.core.log.SnapshotId;
 import io.quorate.core.wire.ByteSink;
@@ -95,7 +96,7 @@ sealed interface BackupMessage {
         var subject = new Subject(
                 source.getVarint(),
                 source.getVarint(),
-                partition(source.getVarint()),
+                Fields.smallNumber(source),
                 kind > OF_CUT ? source.getLong() : 0);
         return switch (kind > OF_CUT ? kind - OF_CUT : kind) {
             case OPEN -> new Open(subject);
@@ -110,10 +111,5 @@ sealed interface BackupMessage {
             case UNREADABLE -> new Unreadable(subject, SnapshotId.decode(source), source.getText());
             default -> throw new MalformedException("unknown kind of backup message: " + kind);
         };
-    }
-
-    private static int partition(long number) {
-        if (number < 0 || number > Integer.MAX_VALUE) throw new MalformedException("partition " + number);
-        return (int) number;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.core.backup;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.wire.ByteSink;
@@ -7,7 +8,6 @@ import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.Digests;
 import io.quorate.core.wire.MalformedException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -102,10 +102,8 @@ public record Inventory(
         sink.putSized(metadata.toByteArray());
         sink.putSized(files.functions());
         sink.putSized(files.users());
-        sink.putVarint(copies.size());
-        for (Copy copy : copies) copy.encode(sink);
-        sink.putVarint(leftOut.size());
-        leftOut.forEach(sink::putText);
+        Fields.put(sink, copies, Copy::encode);
+        Fields.put(sink, leftOut, Fields::putText);
         sink.putInt(Digests.crc32c(sink.array(), 0, sink.size()));
         return sink.toByteArray();
     }
@@ -127,10 +125,8 @@ public record Inventory(
         long madeMillis = source.getVarint();
         byte[] metadata = source.getSized();
         var files = new Files(source.getSized(), source.getSized());
-        List<Copy> copies = new ArrayList<>();
-        for (int left = source.getCount(COPY_BYTES_MIN); left > 0; left--) copies.add(Copy.decode(source));
-        List<String> leftOut = new ArrayList<>();
-        for (int left = source.getCount(1); left > 0; left--) leftOut.add(source.getText());
+        List<Copy> copies = Fields.list(source, COPY_BYTES_MIN, Copy::decode);
+        List<String> leftOut = Fields.list(source, 1, ByteSource::getText);
         Optional<Metadata> cluster =
                 metadata.length == 0 ? Optional.empty() : Optional.of(Metadata.decode(new ByteSource(metadata)));
         return new Inventory(id, madeMillis, cluster, files, copies, leftOut);

@@ -15,8 +15,8 @@
 ///
 /// Partitions without leaders are the exception to the one moment: each row is as it was when it was copied.
 ///
-/// May use `command`, `control.bootstrap`, `control.metadata`, `control.placement`, `identity`, `log`, `node.host`,
-/// `node.metadata`, `partition`, `quorum`, `rpc`, `shard.coordinator`, `shard.env`, `shard.partition`,
+/// May use `codec`, `command`, `control.bootstrap`, `control.metadata`, `control.placement`, `identity`, `log`,
+/// `node.host`, `node.metadata`, `partition`, `quorum`, `rpc`, `shard.coordinator`, `shard.env`, `shard.partition`,
 /// `shard.slots`, `shard.standalone`, `store`, `table`, `time` and `wire`.
 @NullMarked
 package io.quorate.core.backup;

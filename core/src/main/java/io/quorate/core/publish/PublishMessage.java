@@ -1,9 +1,9 @@
 package io.quorate.core.publish;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
-import java.util.ArrayList;
 import java.util.List;
 
 /// The messages between the exchanges of two nodes. Each may be lost, repeated, delayed or reordered.
@@ -141,12 +141,8 @@ sealed interface PublishMessage {
             case COUNTED -> {
                 long number = source.getVarint();
                 boolean isFirst = source.getByte() == 1;
-                int size = source.getCount(3);
-                List<Count> counts = new ArrayList<>(size);
-                for (int i = 0; i < size; i++) {
-                    Kind kind = kind(source);
-                    counts.add(new Count(kind, new Topic(source.getSized()), source.getVarint()));
-                }
+                List<Count> counts = Fields.list(
+                        source, 3, from -> new Count(kind(from), new Topic(from.getSized()), from.getVarint()));
                 yield new Counted(start, number, isFirst, counts);
             }
             case REPORTED ->

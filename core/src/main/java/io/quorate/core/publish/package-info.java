@@ -5,8 +5,8 @@
 /// number of those at another one. [EventSetting] says which events of keys are published.
 ///
 /// Holds: a message reaches each subscriber at most once, and the messages of one client in their order. Nothing is
-/// stored, as in Redis: a subscriber that may have missed a message is disconnected. May use `command`, `identity`,
-/// `rpc`, `shard.env`, `shard.order`, `shard.request`, `store`, `wire`. Used by `server`.
+/// stored, as in Redis: a subscriber that may have missed a message is disconnected. May use `codec`, `command`,
+/// `identity`, `rpc`, `shard.env`, `shard.order`, `shard.request`, `store`, `wire`. Used by `server`.
 @NullMarked
 package io.quorate.core.publish;
 

@@ -1,5 +1,7 @@
 package io.quorate.core.route;
 
+import static io.quorate.core.codec.Fields.natural;
+
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.wire.ByteSink;
@@ -80,11 +82,5 @@ sealed interface RouteMessage {
         long start = natural(source);
         if (start == 0) throw new MalformedException("a process of start 0");
         return start;
-    }
-
-    private static long natural(ByteSource source) {
-        long number = source.getVarint();
-        if (number < 0) throw new MalformedException("a negative number: " + number);
-        return number;
     }
 }

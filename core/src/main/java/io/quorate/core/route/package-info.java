@@ -17,9 +17,9 @@
 /// for one partition are carried out in order; a write that may have been applied is never sent again. A link ends with
 /// either of its processes, so that a restarted process never takes a message meant for the one before.
 ///
-/// May use `command`, `control.metadata`, `control.placement`, `identity`, `node`, `node.host`, `partition`, `rpc`,
-/// `rule`, `shard`, `shard.env`, `shard.forwarding`, `shard.partition`, `shard.request`, `shard.session`, `store`
-/// and `wire`.
+/// May use `codec`, `command`, `control.metadata`, `control.placement`, `identity`, `node`, `node.host`, `partition`,
+/// `rpc`, `rule`, `shard`, `shard.env`, `shard.forwarding`, `shard.partition`, `shard.request`, `shard.session`,
+/// `store` and `wire`.
 @NullMarked
 package io.quorate.core.route;
 

@@ -1,5 +1,6 @@
 package io.quorate.core.runtime;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -16,7 +17,6 @@ import io.quorate.core.table.UseReport;
 import io.quorate.core.table.WatchedPrefix;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -168,32 +168,14 @@ final class LoadSurvey implements PeerService {
         request.encode(sink);
         sink.putText(table);
         sink.putVarint(meanRate);
-        sink.putVarint(freeBytes.size());
-        freeBytes.forEach((on, bytes) -> {
-            on.encode(sink);
-            sink.putVarint(bytes);
-        });
+        Fields.put(sink, freeBytes, NodeId::encode, (bytes, to) -> to.putVarint(bytes));
         putAlarms(alarms, sink);
-        if (watched.isEmpty()) return;
-        sink.putVarint(watched.get().size());
-        for (WatchedPrefix each : watched.get()) each.encode(sink);
-    }
-
-    private static List<WatchedPrefix> getWatched(ByteSource source) {
-        List<WatchedPrefix> all = new ArrayList<>();
-        for (int left = source.getCount(Integer.BYTES); left > 0; left--) all.add(WatchedPrefix.decode(source));
-        return all;
+        watched.ifPresent(its -> Fields.put(sink, its, WatchedPrefix::encode));
     }
 
     private static void putAlarms(List<String> all, ByteSink sink) {
         sink.putVarint(Math.min(all.size(), ALARMS_MAX));
         all.stream().limit(ALARMS_MAX).forEach(sink::putText);
-    }
-
-    private static List<String> getAlarms(ByteSource source) {
-        List<String> all = new ArrayList<>();
-        for (int left = source.getCount(1); left > 0; left--) all.add(source.getText());
-        return all;
     }
 
     @Override
@@ -216,11 +198,12 @@ final class LoadSurvey implements PeerService {
         if (isController) {
             bandwidth.othersLead(message.getVarint());
             freeBytes.clear();
-            for (int left = message.getCount(NodeId.BYTES); left > 0; left--)
-                freeBytes.put(NodeId.decode(message), message.getVarint());
-            alarms = getAlarms(message);
+            freeBytes.putAll(Fields.map(message, NodeId.BYTES, NodeId::decode, ByteSource::getVarint));
+            alarms = Fields.list(message, 1, ByteSource::getText);
         }
-        UseReport uses = isController && message.remaining() > 0 ? usesOf(getWatched(message)) : null;
+        UseReport uses = isController && message.remaining() > 0
+                ? usesOf(Fields.list(message, Integer.BYTES, WatchedPrefix::decode))
+                : null;
         channel.send(from, sink -> {
             sink.putByte(ANSWER);
             request.encode(sink);
@@ -235,7 +218,7 @@ final class LoadSurvey implements PeerService {
 
     private static Answer getAnswer(ByteSource message) {
         LoadReport report = LoadReport.decode(message);
-        List<String> raised = getAlarms(message);
+        List<String> raised = Fields.list(message, 1, ByteSource::getText);
         UseReport uses = message.remaining() > 0 ? UseReport.decode(message) : UseReport.NONE;
         if (message.remaining() > 0) report = report.with(LoadReport.SerialReads.decode(message));
         return new Answer(report, raised, uses);

@@ -3,7 +3,7 @@
 /// Begin at [NodeRuntime], which builds a cluster's node from its ports. [NodeServices] has the parts that a single
 /// node has, too. Used by `server` and `sim`.
 ///
-/// May use `acl`, `backup`, `bulk`, `census`, `clients`, `clocks`, `command`, `commitlog`, `control.metadata`,
+/// May use `acl`, `backup`, `bulk`, `census`, `clients`, `clocks`, `codec`, `command`, `commitlog`, `control.metadata`,
 /// `control.placement`, `identity`, `log`, `membership`, `node`, `node.admin`, `node.host`, `node.metadata`,
 /// `node.transport`, `partition`, `publish`, `quorum`, `route`, `rpc`, `rule`, `script`, `shard`, `shard.auth`,
 /// `shard.cache`, `shard.coordinator`, `shard.env`, `shard.feed`, `shard.idle`, `shard.load`, `shard.move`,

@@ -1,9 +1,9 @@
 package io.quorate.core.tracking;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
-import java.util.ArrayList;
 import java.util.List;
 
 /// The messages between nodes about changed keys. Each may be lost, repeated, delayed or reordered.
@@ -72,14 +72,7 @@ sealed interface ChangeMessage {
         int code = source.getByte();
         return switch (code) {
             case WISH -> new Wish(source.getVarint(), source.getVarint());
-            case CHANGED -> {
-                Name stream = name(source);
-                long number = source.getVarint();
-                int count = source.getCount(1);
-                List<byte[]> keys = new ArrayList<>(count);
-                for (int i = 0; i < count; i++) keys.add(source.getSized());
-                yield new Changed(stream, number, keys);
-            }
+            case CHANGED -> new Changed(name(source), source.getVarint(), Fields.list(source, 1, ByteSource::getSized));
             case NEWEST -> new Newest(name(source), source.getVarint());
             default -> throw new MalformedException("a message about changed keys of the unknown kind " + code);
         };

@@ -5,8 +5,8 @@
 ///
 /// Holds: a client that has read a value is told when it changes, after the reply with that value. Where a message may
 /// have been lost, the client is told to drop everything. Values are read as from a leader; others are to be dropped at
-/// once. May use `command`, `identity`, `rpc`, `rule`, `shard`, `shard.env`, `shard.multi`, `shard.request`, `store`,
-/// `wire`. Used by `server` and `sim`.
+/// once. May use `codec`, `command`, `identity`, `rpc`, `rule`, `shard`, `shard.env`, `shard.multi`, `shard.request`,
+/// `store`, `wire`. Used by `server` and `sim`.
 @NullMarked
 package io.quorate.core.tracking;
 

@@ -1,5 +1,6 @@
 package io.quorate.core.txn;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.List;
@@ -13,12 +14,12 @@ public record Decision(TxnId id, List<Integer> participants) {
     public byte[] encoded() {
         var sink = new ByteSink(USUAL_BYTES);
         id.encode(sink);
-        Lists.put(sink, participants, each -> sink.putVarint(each));
+        Fields.put(sink, participants, (each, to) -> to.putVarint(each));
         return sink.toByteArray();
     }
 
     public static Decision decode(byte[] value) {
         var source = new ByteSource(value);
-        return new Decision(TxnId.decode(source), Lists.get(source, () -> Lists.number(source)));
+        return new Decision(TxnId.decode(source), Fields.list(source, 1, Fields::smallNumber));
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.core.txn;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.identity.Lineage;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.wire.ByteSink;
@@ -34,7 +35,7 @@ public record Intent(TxnId id, int home, long homeEpoch, long epoch, long time, 
         sink.putVarint(homeEpoch);
         sink.putVarint(epoch);
         sink.putLong(time);
-        Lists.putRows(sink, rows);
+        Fields.put(sink, rows, Fields::putRow);
         share.encode(sink);
         return sink.toByteArray();
     }
@@ -43,11 +44,11 @@ public record Intent(TxnId id, int home, long homeEpoch, long epoch, long time, 
         var source = new ByteSource(value);
         return new Intent(
                 TxnId.decode(source),
-                Lists.number(source),
+                Fields.smallNumber(source),
                 source.getVarint(),
                 source.getVarint(),
                 source.getLong(),
-                Lists.getRows(source),
+                Fields.list(source, 1, Fields::row),
                 Share.decode(source));
     }
 }

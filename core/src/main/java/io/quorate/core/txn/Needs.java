@@ -1,5 +1,6 @@
 package io.quorate.core.txn;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.log.Position;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
@@ -61,20 +62,19 @@ public record Needs(
     }
 
     void encode(ByteSink sink) {
-        Lists.putRows(sink, prefixes);
-        Lists.putRows(sink, rows);
-        Lists.put(sink, scans, scan -> {
+        Fields.put(sink, prefixes, Fields::putRow);
+        Fields.put(sink, rows, Fields::putRow);
+        Fields.put(sink, scans, (scan, _) -> {
             sink.putSized(scan.from().bytes());
             sink.putSized(scan.to().bytes());
             sink.putVarint(scan.rowCountMax());
         });
-        Lists.put(sink, watches, watch -> {
+        Fields.put(sink, watches, (watch, _) -> {
             sink.putSized(watch.head().bytes());
             sink.putLong(watch.token());
         });
-        Lists.put(sink, session, seen -> {
-            sink.putVarint(seen.position().epoch());
-            sink.putVarint(seen.position().offset());
+        Fields.put(sink, session, (seen, _) -> {
+            seen.position().encode(sink);
             sink.putByte(seen.isCommitted() ? 1 : 0);
         });
         whole.ifPresent(its -> its.encode(sink));
@@ -82,13 +82,17 @@ public record Needs(
 
     static Needs decode(ByteSource source, boolean isWhole) {
         return new Needs(
-                Lists.getRows(source),
-                Lists.getRows(source),
-                Lists.get(source, () -> new Scan(Lists.row(source), Lists.row(source), Lists.number(source), Scan.ALL)),
-                Lists.get(source, () -> new Watch(Lists.row(source), source.getLong())),
-                Lists.get(
+                Fields.list(source, 1, Fields::row),
+                Fields.list(source, 1, Fields::row),
+                Fields.list(
                         source,
-                        () -> new Seen(new Position(source.getVarint(), source.getVarint()), source.getByte() == 1)),
+                        1,
+                        from -> new Scan(Fields.row(from), Fields.row(from), Fields.smallNumber(from), Scan.ALL)),
+                Fields.list(source, 1, from -> new Watch(Fields.row(from), from.getLong())),
+                Fields.list(
+                        source,
+                        1,
+                        from -> new Seen(new Position(from.getVarint(), from.getVarint()), from.getByte() == 1)),
                 isWhole ? Optional.of(Whole.decode(source)) : Optional.empty());
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.core.txn;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.store.DatabaseCounts;
 import io.quorate.core.store.FeedRows;
 import io.quorate.core.store.WriteSet;
@@ -60,7 +61,7 @@ public record Share(WriteSet writes, int newCount, DatabaseCounts counts, long f
 
     static Share decode(ByteSource source) {
         WriteSet writes = WriteSet.decode(source);
-        int newCount = Lists.number(source);
+        int newCount = Fields.smallNumber(source);
         DatabaseCounts counts = DatabaseCounts.decode(source.getSized());
         for (int left = source.getCount(1); left > 0; left--) source.getText();
         return new Share(writes, newCount, counts, source.remaining() > 0 ? source.getLong() : 0);

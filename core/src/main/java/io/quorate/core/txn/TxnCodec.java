@@ -1,5 +1,6 @@
 package io.quorate.core.txn;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.log.Position;
 import io.quorate.core.shard.hold.Hold;
@@ -63,7 +64,7 @@ public final class TxnCodec {
                 release.grant().encode(sink);
                 put(release.demand().isSynced(), sink);
                 put(release.demand().mayLease(), sink);
-                Lists.putRows(sink, release.awaited());
+                Fields.put(sink, release.awaited(), Fields::putRow);
             }
             case TxnMessage.Prepare prepare -> {
                 put(PREPARE, header, sink);
@@ -76,7 +77,7 @@ public final class TxnCodec {
                 put(DECIDE, header, sink);
                 decide.grant().encode(sink);
                 sink.putByte(ACKS.indexOf(decide.ack()));
-                Lists.put(sink, decide.participants(), each -> sink.putVarint(each));
+                Fields.put(sink, decide.participants(), (each, to) -> to.putVarint(each));
                 decide.share().encode(sink);
             }
             case TxnMessage.Finish finish -> {
@@ -119,9 +120,8 @@ public final class TxnCodec {
             }
             case TxnMessage.Done done -> {
                 put(DONE, header, sink);
-                sink.putVarint(done.position().epoch());
-                sink.putVarint(done.position().offset());
-                Lists.put(sink, done.holders(), node -> node.encode(sink));
+                done.position().encode(sink);
+                Fields.put(sink, done.holders(), NodeId::encode);
             }
             case TxnMessage.Refused refused -> {
                 put(REFUSED, header, sink);
@@ -155,9 +155,9 @@ public final class TxnCodec {
             put(row != null, sink);
             if (row != null) put(row, sink);
         }
-        Lists.put(sink, shown.pages(), page -> {
-            Lists.put(sink, page.rows(), row -> put(row, sink));
-            Lists.putRows(sink, page.next().stream().toList());
+        Fields.put(sink, shown.pages(), (page, _) -> {
+            Fields.put(sink, page.rows(), TxnCodec::put);
+            Fields.put(sink, page.next().stream().toList(), Fields::putRow);
         });
         put(shown.isWatchBroken(), sink);
         shown.counts().ifPresent(counts -> counts.encode(sink));
@@ -173,7 +173,7 @@ public final class TxnCodec {
     /// @throws MalformedException if the bytes are no message
     public static TxnMessage decode(ByteSource source) {
         int kind = source.getByte();
-        var header = new Header(TxnId.decode(source), Lists.number(source), source.getVarint());
+        var header = new Header(TxnId.decode(source), Fields.smallNumber(source), source.getVarint());
         return switch (kind) {
             case READ, SHARED_READ, READ_WHOLE ->
                 new TxnMessage.Read(
@@ -181,7 +181,7 @@ public final class TxnCodec {
                         Grant.decode(source),
                         oneOf(KINDS, source),
                         flag(source),
-                        Lists.number(source),
+                        Fields.smallNumber(source),
                         source.getVarint(),
                         Needs.decode(source, kind == READ_WHOLE),
                         kind == SHARED_READ);
@@ -190,26 +190,30 @@ public final class TxnCodec {
                         header,
                         Grant.decode(source),
                         new Demand(Ack.MAJORITY, flag(source), true, flag(source)),
-                        Lists.getRows(source));
+                        Fields.list(source, 1, Fields::row));
             case PREPARE ->
                 new TxnMessage.Prepare(
-                        header, Grant.decode(source), Lists.number(source), source.getVarint(), Share.decode(source));
+                        header,
+                        Grant.decode(source),
+                        Fields.smallNumber(source),
+                        source.getVarint(),
+                        Share.decode(source));
             case DECIDE ->
                 new TxnMessage.Decide(
                         header,
                         Grant.decode(source),
                         oneOf(ACKS, source),
-                        Lists.get(source, () -> Lists.number(source)),
+                        Fields.list(source, 1, Fields::smallNumber),
                         Share.decode(source));
-            case FINISH -> new TxnMessage.Finish(header, Lists.number(source), oneOf(ACKS, source));
+            case FINISH -> new TxnMessage.Finish(header, Fields.smallNumber(source), oneOf(ACKS, source));
             case MARK -> new TxnMessage.Mark(header, Grant.decode(source), source.getLong());
             case RESERVE -> new TxnMessage.Reserve(header, Grant.decode(source), source.getLong());
             case PIECE -> new TxnMessage.Piece(header, Grant.decode(source), Share.decode(source));
             case ABORT -> new TxnMessage.Abort(header);
             case RENEW -> new TxnMessage.Renew(header);
-            case ASK -> new TxnMessage.Ask(header, Lists.number(source), source.getVarint());
+            case ASK -> new TxnMessage.Ask(header, Fields.smallNumber(source), source.getVarint());
             case DOUBT -> new TxnMessage.Doubt(header);
-            case FINISHED -> new TxnMessage.Finished(header, Lists.number(source));
+            case FINISHED -> new TxnMessage.Finished(header, Fields.smallNumber(source));
             case FORGET -> new TxnMessage.Forget(header);
             case SIZED -> new TxnMessage.Sized(header, source.getVarint());
             case SHOWN, SHOWN_WITH_COUNTS -> shown(header, source, kind == SHOWN_WITH_COUNTS);
@@ -217,9 +221,9 @@ public final class TxnCodec {
                 new TxnMessage.Done(
                         header,
                         new Position(source.getVarint(), source.getVarint()),
-                        Lists.get(source, () -> NodeId.decode(source)));
+                        Fields.list(source, 1, NodeId::decode));
             case REFUSED -> new TxnMessage.Refused(header, source.getOneOf(TxnMessage.Why.values()), source.getText());
-            case CHANGED -> new TxnMessage.Changed(header, Lists.row(source));
+            case CHANGED -> new TxnMessage.Changed(header, Fields.row(source));
             default -> throw new MalformedException("a message of transactions of the unknown kind " + kind);
         };
     }
@@ -229,11 +233,7 @@ public final class TxnCodec {
         long time = source.getLong();
         List<Page.@Nullable Row> rows = new ArrayList<>();
         for (int left = source.getCount(1); left > 0; left--) rows.add(flag(source) ? row(source) : null);
-        List<Page> pages = Lists.get(
-                source,
-                () -> new Page(
-                        Lists.get(source, () -> row(source)),
-                        Lists.getRows(source).stream().findFirst()));
+        List<Page> pages = Fields.list(source, 1, TxnCodec::page);
         return new TxnMessage.Shown(
                 header,
                 grant,
@@ -245,8 +245,13 @@ public final class TxnCodec {
                 source.remaining() > 0 ? source.getLong() : 0);
     }
 
+    private static Page page(ByteSource source) {
+        List<Page.Row> rows = Fields.list(source, 1, TxnCodec::row);
+        return new Page(rows, Fields.list(source, 1, Fields::row).stream().findFirst());
+    }
+
     private static Page.Row row(ByteSource source) {
-        return new Page.Row(Lists.row(source), source.getSized(), Lists.number(source));
+        return new Page.Row(Fields.row(source), source.getSized(), Fields.smallNumber(source));
     }
 
     private static boolean flag(ByteSource source) {

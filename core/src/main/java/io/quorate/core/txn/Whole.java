@@ -1,5 +1,6 @@
 package io.quorate.core.txn;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.command.Glob;
 import io.quorate.core.command.keyspace.HeadFilter;
 import io.quorate.core.store.Scan;
@@ -14,7 +15,7 @@ import java.util.Optional;
 public record Whole(long layout, Optional<Scan> listing) {
     void encode(ByteSink sink) {
         sink.putLong(layout);
-        Lists.put(sink, listing.stream().toList(), scan -> {
+        Fields.put(sink, listing.stream().toList(), (scan, _) -> {
             var filter = (HeadFilter) scan.filter();
             sink.putSized(scan.from().bytes());
             sink.putSized(scan.to().bytes());
@@ -28,14 +29,15 @@ public record Whole(long layout, Optional<Scan> listing) {
     static Whole decode(ByteSource source) {
         return new Whole(
                 source.getLong(),
-                Lists.get(source, () -> listing(source)).stream().findFirst());
+                Fields.list(source, 1, Whole::listing).stream().findFirst());
     }
 
     private static Scan listing(ByteSource source) {
         return new Scan(
-                Lists.row(source),
-                Lists.row(source),
-                Lists.number(source),
-                new HeadFilter(new Glob(source.getSized()), (int) source.getSignedVarint(), Lists.number(source)));
+                Fields.row(source),
+                Fields.row(source),
+                Fields.smallNumber(source),
+                new HeadFilter(
+                        new Glob(source.getSized()), (int) source.getSignedVarint(), Fields.smallNumber(source)));
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.core.clocks;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.identity.ShardId;
@@ -100,7 +101,11 @@ public final class ClockSurvey implements PeerService {
     public void receive(ShardId from, ByteSource message) {
         switch (message.getByte()) {
             case QUESTION -> onQuestion(from.node(), RequestId.decode(message));
-            case ANSWER -> calls.answered(from, RequestId.decode(message), readings(message));
+            case ANSWER ->
+                calls.answered(
+                        from,
+                        RequestId.decode(message),
+                        Fields.map(message, READING_BYTES_MIN, NodeId::decode, ClockSurvey::reading));
             default -> {} // sent by a newer version
         }
     }
@@ -225,17 +230,11 @@ public final class ClockSurvey implements PeerService {
         });
     }
 
-    private static SortedMap<NodeId, ClockReading> readings(ByteSource source) {
-        SortedMap<NodeId, ClockReading> readings = new TreeMap<>();
-        for (int left = source.getCount(READING_BYTES_MIN); left > 0; left--) {
-            NodeId node = NodeId.decode(source);
-            long offsetMicros = source.getSignedVarint();
-            long errorMicros = source.getVarint();
-            Optional<ClockReading.Drift> drift = source.getByte() == 0
-                    ? Optional.empty()
-                    : Optional.of(new ClockReading.Drift(source.getSignedVarint(), source.getVarint()));
-            readings.put(node, new ClockReading(offsetMicros, errorMicros, drift));
-        }
-        return readings;
+    private static ClockReading reading(ByteSource source) {
+        long offsetMicros = source.getSignedVarint();
+        long errorMicros = source.getVarint();
+        Optional<ClockReading.Drift> drift =
+                Fields.optional(source, from -> new ClockReading.Drift(from.getSignedVarint(), from.getVarint()));
+        return new ClockReading(offsetMicros, errorMicros, drift);
     }
 }

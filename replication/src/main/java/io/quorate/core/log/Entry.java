@@ -1,5 +1,6 @@
 package io.quorate.core.log;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -43,7 +44,7 @@ public record Entry(Position position, Kind kind, boolean isEarly, byte[] payloa
     /// The entry that puts a replica set in force.
     static Entry replicaSet(Position position, List<NodeId> nodes) {
         var sink = new ByteSink(1 + NodeId.BYTES * nodes.size());
-        ReplicaSets.encode(nodes, sink);
+        Fields.put(sink, nodes, NodeId::encode);
         return new Entry(position, Kind.REPLICA_SET, false, sink.toByteArray());
     }
 

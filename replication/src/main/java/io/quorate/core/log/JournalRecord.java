@@ -57,8 +57,7 @@ public sealed interface JournalRecord {
             case Appended(Entry entry, long committed) -> {
                 sink.putByte(1);
                 sink.putVarint(committed);
-                sink.putVarint(entry.epoch());
-                sink.putVarint(entry.offset());
+                entry.position().encode(sink);
                 entry.encode(sink);
             }
             case Cut(long after) -> {
@@ -72,8 +71,7 @@ public sealed interface JournalRecord {
             }
             case Lost(Position entry, boolean isKnown) -> {
                 sink.putByte(isKnown ? 5 : 4);
-                sink.putVarint(entry.epoch());
-                sink.putVarint(entry.offset());
+                entry.encode(sink);
             }
             case Checkpoint checkpoint -> {
                 sink.putByte(checkpoint.promisedTo().isPresent() ? 9 : 8);

@@ -1,5 +1,6 @@
 package io.quorate.core.log;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.Collections;
@@ -41,11 +42,7 @@ record Losses(
         });
         // Digests must stay the last field: the first release skips what follows the fields that it knows.
         if (digests.isEmpty()) return;
-        sink.putVarint(digests.size());
-        digests.forEach((entry, digest) -> {
-            entry.encode(sink);
-            sink.putSized(digest);
-        });
+        Fields.put(sink, digests, Position::encode, (digest, to) -> to.putSized(digest));
     }
 
     static Losses decode(ByteSource source) {
@@ -58,10 +55,9 @@ record Losses(
             lost.put(entry, (flags & KNOWN) != 0);
             if ((flags & OPEN) != 0) open.add(entry);
         }
-        SortedMap<Position, byte[]> digests = new TreeMap<>();
-        for (int count = source.remaining() > 0 ? source.getCount(LOSS_BYTES_MIN) : 0; count > 0; count--) {
-            digests.put(Position.decode(source), source.getSized());
-        }
+        if (source.remaining() == 0) return new Losses(lost, open, forgottenCount);
+        SortedMap<Position, byte[]> digests =
+                Fields.map(source, LOSS_BYTES_MIN, Position::decode, ByteSource::getSized);
         return new Losses(lost, open, forgottenCount, digests);
     }
 }

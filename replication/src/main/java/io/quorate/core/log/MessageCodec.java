@@ -1,5 +1,8 @@
 package io.quorate.core.log;
 
+import static io.quorate.core.codec.Fields.natural;
+
+import io.quorate.core.codec.Fields;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.wire.ByteSink;
@@ -120,8 +123,7 @@ public final class MessageCodec {
                 sink.putVarint(question.start());
                 sink.putVarint(question.number());
                 put(question.since(), sink);
-                sink.putVarint(question.partitions().size());
-                for (int partition : question.partitions()) sink.putVarint(partition);
+                Fields.put(sink, question.partitions(), (partition, to) -> to.putVarint(partition));
                 sink.putVarint(question.leaseNanos());
             }
             case ShardMessage.Confirmed answer -> {
@@ -195,68 +197,51 @@ public final class MessageCodec {
     ///
     /// @throws MalformedException if the bytes are not a message
     public static ShardMessage decodeBetweenShards(int kind, ByteSource message) {
-        try {
-            return kind == CONFIRM ? confirm(message) : confirmed(message);
-        } catch (IllegalArgumentException impossible) {
-            throw outOfRange(impossible);
-        }
+        return Fields.decoded(() -> kind == CONFIRM ? confirm(message) : confirmed(message));
     }
 
     /// Reads a message between replicas, behind the partition's number.
     ///
     /// @throws MalformedException if the bytes are not a message
     public static Message decode(int kind, ByteSource message) {
-        try {
-            return message(kind, number(message), message);
-        } catch (IllegalArgumentException impossible) {
-            throw outOfRange(impossible);
-        }
-    }
-
-    private static MalformedException outOfRange(IllegalArgumentException impossible) {
-        return new MalformedException(String.valueOf(impossible.getMessage()));
+        return Fields.decoded(() -> message(kind, natural(message), message));
     }
 
     /// Reads the number of the partition that a message is about.
     ///
     /// @throws MalformedException if there is none
     public static int partition(ByteSource source) {
-        long partition = number(source);
-        if (partition > Integer.MAX_VALUE) throw new MalformedException("partition number out of range: " + partition);
-        return (int) partition;
+        return Fields.smallNumber(source);
     }
 
     private static ShardMessage confirm(ByteSource source) {
-        long start = number(source);
-        long number = number(source);
+        long start = natural(source);
+        long number = natural(source);
         ShardMessage.Count since = count(source);
-        int unknown = source.getCount(1);
-        List<Integer> partitions = new ArrayList<>(unknown);
-        for (int i = 0; i < unknown; i++) partitions.add(partition(source));
-        return new ShardMessage.Confirm(start, number, since, partitions, number(source));
+        List<Integer> partitions = Fields.list(source, 1, MessageCodec::partition);
+        return new ShardMessage.Confirm(start, number, since, partitions, natural(source));
     }
 
     private static ShardMessage confirmed(ByteSource source) {
-        long start = number(source);
-        long number = number(source);
+        long start = natural(source);
+        long number = natural(source);
         ShardMessage.Count count = count(source);
-        int told = source.getCount(HELD_BYTES_MIN);
-        List<ShardMessage.Held> promises = new ArrayList<>(told);
-        for (int i = 0; i < told; i++) {
-            promises.add(new ShardMessage.Held(partition(source), number(source), source.getByte() != 0));
-        }
-        return new ShardMessage.Confirmed(start, number, count, promises, number(source));
+        List<ShardMessage.Held> promises = Fields.list(
+                source,
+                HELD_BYTES_MIN,
+                from -> new ShardMessage.Held(partition(from), natural(from), from.getByte() != 0));
+        return new ShardMessage.Confirmed(start, number, count, promises, natural(source));
     }
 
     private static ShardMessage.Count count(ByteSource source) {
-        return new ShardMessage.Count(number(source), number(source));
+        return new ShardMessage.Count(natural(source), natural(source));
     }
 
     private static Message message(int kind, long epoch, ByteSource source) {
         return switch (kind) {
             case FENCE -> new Message.Fence(epoch, ProcessId.decode(source));
             case PROMISED -> new Message.Promised(epoch, ProcessId.decode(source), Position.decode(source));
-            case REFUSED -> new Message.Refused(epoch, number(source));
+            case REFUSED -> new Message.Refused(epoch, natural(source));
             case PULL -> new Message.Pull(epoch, Position.decode(source), EpochHistory.decode(source));
             case TAIL -> {
                 Position previous = Position.decode(source);
@@ -264,10 +249,10 @@ public final class MessageCodec {
             }
             case APPEND -> {
                 Position previous = Position.decode(source);
-                yield new Message.Append(epoch, previous, entries(previous, source), number(source));
+                yield new Message.Append(epoch, previous, entries(previous, source), natural(source));
             }
             case ACCEPTED ->
-                new Message.Accepted(epoch, number(source), number(source), number(source), LogLife.decode(source));
+                new Message.Accepted(epoch, natural(source), natural(source), natural(source), LogLife.decode(source));
             case MISMATCHED ->
                 new Message.Mismatched(
                         epoch, Position.decode(source), EpochHistory.decode(source), LogLife.decode(source));
@@ -278,10 +263,10 @@ public final class MessageCodec {
                         epoch,
                         SnapshotId.decode(source),
                         new SnapshotChunk(source.getSized(), source.getSized(), source.getSized()));
-            case PRE_VOTE -> new Message.PreVote(epoch, number(source));
-            case PRE_VOTED -> new Message.PreVoted(epoch, number(source), number(source));
-            case DELEGATE -> new Message.Delegate(epoch, NodeId.decode(source), number(source));
-            case AWAITS -> new Message.Awaits(epoch, number(source));
+            case PRE_VOTE -> new Message.PreVote(epoch, natural(source));
+            case PRE_VOTED -> new Message.PreVoted(epoch, natural(source), natural(source));
+            case DELEGATE -> new Message.Delegate(epoch, NodeId.decode(source), natural(source));
+            case AWAITS -> new Message.Awaits(epoch, natural(source));
             case LEASE_GIVEN_UP -> new Message.LeaseGivenUp(epoch);
             default -> throw new MalformedException("unknown kind of message: " + kind);
         };
@@ -293,17 +278,11 @@ public final class MessageCodec {
         List<Entry> entries = new ArrayList<>(count);
         long epoch = previous.epoch();
         for (int i = 1; i <= count; i++) {
-            long next = number(source);
+            long next = natural(source);
             if (next < epoch) throw new MalformedException("an entry of epoch " + next + " after one of " + epoch);
             epoch = next;
             entries.add(Entry.decode(new Position(epoch, previous.offset() + i), source));
         }
         return entries;
-    }
-
-    private static long number(ByteSource source) {
-        long number = source.getVarint();
-        if (number < 0) throw new MalformedException("a negative number: " + number);
-        return number;
     }
 }

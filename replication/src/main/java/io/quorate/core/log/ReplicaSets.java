@@ -1,5 +1,6 @@
 package io.quorate.core.log;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
@@ -63,7 +64,7 @@ public record ReplicaSets(List<Named> named) {
         sink.putVarint(named.size());
         for (Named one : named) {
             sink.putVarint(one.offset());
-            encode(one.nodes(), sink);
+            Fields.put(sink, one.nodes(), NodeId::encode);
         }
     }
 
@@ -71,25 +72,16 @@ public record ReplicaSets(List<Named> named) {
     ///
     /// @throws MalformedException if the bytes are not replica sets
     static ReplicaSets decode(ByteSource source) {
-        int count = source.getCount(NAMED_BYTES_MIN);
-        List<Named> named = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) named.add(new Named(source.getVarint(), decodeNodes(source)));
-        return new ReplicaSets(named);
-    }
-
-    static void encode(List<NodeId> nodes, ByteSink sink) {
-        sink.putVarint(nodes.size());
-        for (NodeId node : nodes) node.encode(sink);
+        return new ReplicaSets(
+                Fields.list(source, NAMED_BYTES_MIN, from -> new Named(from.getVarint(), decodeNodes(from))));
     }
 
     /// Reads the nodes of one set.
     ///
     /// @throws MalformedException if the bytes are not a replica set
     static List<NodeId> decodeNodes(ByteSource source) {
-        int count = source.getCount(NodeId.BYTES);
-        List<NodeId> nodes = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) nodes.add(NodeId.decode(source));
-        if (nodes.isEmpty() || new TreeSet<>(nodes).size() < count) {
+        List<NodeId> nodes = Fields.list(source, NodeId.BYTES, NodeId::decode);
+        if (nodes.isEmpty() || new TreeSet<>(nodes).size() < nodes.size()) {
             throw new MalformedException("a replica set without nodes, or with repeated ones: " + nodes);
         }
         return nodes;

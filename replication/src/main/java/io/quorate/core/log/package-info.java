@@ -23,7 +23,7 @@
 ///
 /// The rules come from Raft (Ongaro 2014), and one from Viewstamped Replication Revisited (Liskov and Cowling 2012): a
 /// new leader fetches the longest log, instead of being refused because its own is shorter.
-/// May use `commitlog`, `identity`, `partition`, `rule`, `table` and `wire`.
+/// May use `codec`, `commitlog`, `identity`, `partition`, `rule`, `table` and `wire`.
 @NullMarked
 package io.quorate.core.log;
 

@@ -1,5 +1,8 @@
 package io.quorate.core.membership;
 
+import static io.quorate.core.codec.Fields.natural;
+
+import io.quorate.core.codec.Fields;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.membership.MembershipMessage.Echo;
 import io.quorate.core.membership.MembershipMessage.Hearing;
@@ -49,8 +52,7 @@ public final class MembershipCodec {
                 sink.putByte(HEARING);
                 sink.putVarint(hearing.round());
                 hearing.subject().encode(sink);
-                sink.putByte(hearing.agoNanos().isPresent() ? 1 : 0);
-                hearing.agoNanos().ifPresent(sink::putVarint);
+                Fields.put(sink, hearing.agoNanos(), (nanos, to) -> to.putVarint(nanos));
             }
         }
     }
@@ -60,11 +62,7 @@ public final class MembershipCodec {
     /// @throws MalformedException if the bytes are not a message; the connection that delivered them must be closed
     public static MembershipMessage decode(ByteSource source) {
         int type = source.getByte();
-        try {
-            return message(type, source);
-        } catch (IllegalArgumentException impossible) {
-            throw new MalformedException(String.valueOf(impossible.getMessage())); // a value out of range
-        }
+        return Fields.decoded(() -> message(type, source));
     }
 
     private static MembershipMessage message(int type, ByteSource source) {
@@ -72,10 +70,7 @@ public final class MembershipCodec {
             case HEARTBEAT -> heartbeat(source);
             case PROBE -> new Probe(source.getVarint(), NodeId.decode(source));
             case HEARING ->
-                new Hearing(
-                        source.getVarint(),
-                        NodeId.decode(source),
-                        isPresent(source) ? Optional.of(natural(source, "age")) : Optional.empty());
+                new Hearing(source.getVarint(), NodeId.decode(source), Fields.optional(source, Fields::natural));
             default -> throw new MalformedException("membership message of type " + type + " (known are 1 to 3)");
         };
     }
@@ -92,16 +87,13 @@ public final class MembershipCodec {
             sink.putVarint(echo.heldNanos());
         });
         putRow(heartbeat.own(), sink);
-        sink.putVarint(heartbeat.relayed().size());
-        for (Row row : heartbeat.relayed()) putRow(row, sink);
+        Fields.put(sink, heartbeat.relayed(), MembershipCodec::putRow);
     }
 
     private static Heartbeat heartbeat(ByteSource source) {
         long sentNanos = source.getLong();
         long wallMicros = source.getSignedVarint();
-        Optional<Echo> echo = isPresent(source)
-                ? Optional.of(new Echo(natural(source, "start"), source.getLong(), natural(source, "hold")))
-                : Optional.empty();
+        Optional<Echo> echo = Fields.optional(source, from -> new Echo(natural(from), from.getLong(), natural(from)));
         Row own = row(source);
         int count = source.getCount(1);
         if (count > Gossip.RELAYED_MAX) {
@@ -131,7 +123,7 @@ public final class MembershipCodec {
         ByteSource sized = source.slice(source.getCount(1));
         NodeId observer = NodeId.decode(sized);
         Incarnation incarnation = incarnation(sized);
-        long version = natural(sized, "version");
+        long version = natural(sized);
         int count = sized.getCount(OPINION_BYTES_MIN);
         if (count > Membership.MEMBERS_MAX) {
             throw new MalformedException(count + " opinions (at most " + Membership.MEMBERS_MAX + ")");
@@ -148,7 +140,7 @@ public final class MembershipCodec {
     }
 
     private static Incarnation incarnation(ByteSource source) {
-        return new Incarnation(natural(source, "start"), natural(source, "number of refutations"));
+        return new Incarnation(natural(source), natural(source));
     }
 
     private static int code(Sight sight) {
@@ -167,17 +159,5 @@ public final class MembershipCodec {
             case 2 -> Sight.SUSPECT;
             default -> throw new MalformedException("sight " + code + " (0 to 2)");
         };
-    }
-
-    private static boolean isPresent(ByteSource source) {
-        int flag = source.getByte();
-        if (flag > 1) throw new MalformedException("flag " + flag + " (0 or 1)");
-        return flag == 1;
-    }
-
-    private static long natural(ByteSource source, String what) {
-        long value = source.getVarint();
-        if (value < 0) throw new MalformedException(what + " " + Long.toUnsignedString(value) + " (below 2^63)");
-        return value;
     }
 }

@@ -1,8 +1,8 @@
 /// The failure detector: accrual detection, gossip about which nodes hear each other, indirect probes, clock offsets.
 ///
 /// Begin at [Membership], one for each node process: ticks and messages go in, and [Verdict]s come out. It acts only
-/// through [MembershipEnv]. [MembershipMessage] lists the messages between nodes. May use `identity`, `rule` and
-/// `wire`. Used by `node`, `server` and `sim`.
+/// through [MembershipEnv]. [MembershipMessage] lists the messages between nodes. May use `codec`, `identity`, `rule`
+/// and `wire`. Used by `node`, `server` and `sim`.
 ///
 /// Each node hears every other node directly. A verdict therefore rests on the node's own observations, and on the
 /// answers to its questions. The opinions of others are passed on for people and for the controller, but are never

@@ -50,10 +50,6 @@ public record Marks(long floor, long clean, long fence, long stable, long versio
 
     /// Decodes what [#encode] wrote.
     public static Marks decode(ByteSource source) {
-        long floor = source.getLong();
-        long clean = source.getLong();
-        long fence = source.getLong();
-        long stable = source.getLong();
-        return new Marks(floor, clean, fence, stable, source.getLong());
+        return new Marks(source.getLong(), source.getLong(), source.getLong(), source.getLong(), source.getLong());
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.core.quorum;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.merge.Stamp;
 import io.quorate.core.quorum.QuorumMessage.Answer;
 import io.quorate.core.quorum.QuorumMessage.Ask;
@@ -12,11 +13,8 @@ import io.quorate.core.store.RowKey;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 
 /// The encoded form of messages: `| kind u8 | id varint | content |`, and for a question its version in front of the
 /// content.
@@ -112,25 +110,25 @@ public final class QuorumCodec {
                 rows.encode(sink);
             }
             case Ask.Read(RowKey from, RowKey to, int rowsMax, long digest) -> {
-                put(from, sink);
-                put(to, sink);
+                Fields.putRow(from, sink);
+                Fields.putRow(to, sink);
                 sink.putVarint(rowsMax);
                 sink.putLong(digest);
             }
-            case Ask.Rows(List<RowKey> rows) -> put(rows, sink, QuorumCodec::put);
+            case Ask.Rows(List<RowKey> rows) -> Fields.put(sink, rows, Fields::putRow);
             case Ask.Few(List<RowKey> rows, long digest) -> {
-                put(rows, sink, QuorumCodec::put);
+                Fields.put(sink, rows, Fields::putRow);
                 sink.putLong(digest);
             }
             case Ask.Change(List<RowKey> others, long digest, Rowset rows) -> {
-                put(others, sink, QuorumCodec::put);
+                Fields.put(sink, others, Fields::putRow);
                 sink.putLong(digest);
                 rows.encode(sink);
             }
             case Ask.Compare(long digest) -> sink.putLong(digest);
             case Ask.Look(RowKey from, RowKey to) -> {
-                put(from, sink);
-                put(to, sink);
+                Fields.putRow(from, sink);
+                Fields.putRow(to, sink);
             }
             case Ask.Version _, Ask.Now _ -> {}
             case Ask.Sync(long time, long start) -> {
@@ -141,7 +139,7 @@ public final class QuorumCodec {
             case Ask.Forget(long stable) -> sink.putLong(stable);
             case Ask.Closed(long time) -> sink.putLong(time);
             case Ask.Has(RowKey row, Stamp stamp) -> {
-                put(row, sink);
+                Fields.putRow(row, sink);
                 stamp.encode(sink);
             }
         }
@@ -149,29 +147,25 @@ public final class QuorumCodec {
 
     private static void encode(Reply reply, ByteSink sink) {
         switch (reply) {
-            case Reply.Done(Optional<Stamp> higher) -> {
-                sink.putByte(higher.isPresent() ? 1 : 0);
-                higher.ifPresent(stamp -> stamp.encode(sink));
-            }
+            case Reply.Done(Optional<Stamp> higher) -> Fields.put(sink, higher, Stamp::encode);
             case Reply.Same _ -> {}
             case Reply.Equal(Marks marks) -> marks.encode(sink);
             case Reply.Found(Rowset rows, Optional<RowKey> end) -> {
                 rows.encode(sink);
-                sink.putByte(end.isPresent() ? 1 : 0);
-                end.ifPresent(row -> put(row, sink));
+                Fields.put(sink, end, Fields::putRow);
             }
             case Reply.Sums(List<Long> digests, Marks marks) -> {
-                put(digests, sink, (digest, to) -> to.putLong(digest));
+                Fields.put(sink, digests, (digest, to) -> to.putLong(digest));
                 marks.encode(sink);
             }
             case Reply.Items(List<Item> items) ->
-                put(items, sink, (item, to) -> {
-                    put(item.row(), to);
+                Fields.put(sink, items, (item, to) -> {
+                    Fields.putRow(item.row(), to);
                     to.putLong(item.digest());
                 });
             case Reply.Parts(List<Part> parts) ->
-                put(parts, sink, (part, to) -> {
-                    put(part.from(), to);
+                Fields.put(sink, parts, (part, to) -> {
+                    Fields.putRow(part.from(), to);
                     to.putLong(part.digest());
                 });
             case Reply.Refused(String why) -> sink.putText(why);
@@ -195,27 +189,18 @@ public final class QuorumCodec {
 
     private static Ask ask(int kind, ByteSource source) {
         return switch (kind) {
-            case STORE -> {
-                Reason reason = reason(source.getByte());
-                yield new Ask.Store(reason, Rowset.decode(source));
-            }
+            case STORE -> new Ask.Store(reason(source.getByte()), Rowset.decode(source));
             case READ -> {
-                RowKey from = row(source);
+                RowKey from = Fields.row(source);
                 RowKey to = end(from, source);
                 yield new Ask.Read(from, to, positive(source), source.getLong());
             }
-            case ROWS -> new Ask.Rows(list(source, 1, QuorumCodec::row));
-            case FEW -> {
-                List<RowKey> rows = list(source, 1, QuorumCodec::row);
-                yield new Ask.Few(rows, source.getLong());
-            }
-            case CHANGE -> {
-                List<RowKey> others = list(source, 1, QuorumCodec::row);
-                yield new Ask.Change(others, source.getLong(), Rowset.decode(source));
-            }
+            case ROWS -> new Ask.Rows(Fields.list(source, 1, Fields::row));
+            case FEW -> new Ask.Few(Fields.list(source, 1, Fields::row), source.getLong());
+            case CHANGE -> new Ask.Change(Fields.list(source, 1, Fields::row), source.getLong(), Rowset.decode(source));
             case COMPARE -> new Ask.Compare(source.getLong());
             case LOOK -> {
-                RowKey from = row(source);
+                RowKey from = Fields.row(source);
                 yield new Ask.Look(from, end(from, source));
             }
             case VERSION -> new Ask.Version();
@@ -224,7 +209,7 @@ public final class QuorumCodec {
             case FORGET -> new Ask.Forget(source.getLong());
             case NOW -> new Ask.Now();
             case CLOSED -> new Ask.Closed(source.getLong());
-            case HAS -> new Ask.Has(row(source), Stamp.decode(source));
+            case HAS -> new Ask.Has(Fields.row(source), Stamp.decode(source));
             default -> throw new MalformedException("kind of question " + kind);
         };
     }
@@ -237,14 +222,15 @@ public final class QuorumCodec {
             case THERE, MISSING -> new Reply.Has(kind == THERE);
             case FOUND -> {
                 Rowset rows = Rowset.decode(source);
-                yield new Reply.Found(rows, source.getByte() == 0 ? Optional.empty() : Optional.of(row(source)));
+                yield new Reply.Found(rows, source.getByte() == 0 ? Optional.empty() : Optional.of(Fields.row(source)));
             }
-            case SUMS -> {
-                List<Long> digests = list(source, Long.BYTES, ByteSource::getLong);
-                yield new Reply.Sums(digests, Marks.decode(source));
-            }
-            case ITEMS -> new Reply.Items(list(source, 1 + Long.BYTES, each -> new Item(row(each), each.getLong())));
-            case PARTS -> new Reply.Parts(list(source, 1 + Long.BYTES, each -> new Part(row(each), each.getLong())));
+            case SUMS -> new Reply.Sums(Fields.list(source, Long.BYTES, ByteSource::getLong), Marks.decode(source));
+            case ITEMS ->
+                new Reply.Items(
+                        Fields.list(source, 1 + Long.BYTES, each -> new Item(Fields.row(each), each.getLong())));
+            case PARTS ->
+                new Reply.Parts(
+                        Fields.list(source, 1 + Long.BYTES, each -> new Part(Fields.row(each), each.getLong())));
             case REFUSED -> new Reply.Refused(source.getText());
             case TIME -> new Reply.Time(source.getLong());
             case PROMISED -> new Reply.Promised(source.getVarint());
@@ -272,18 +258,8 @@ public final class QuorumCodec {
         };
     }
 
-    private static void put(RowKey row, ByteSink sink) {
-        sink.putSized(row.bytes());
-    }
-
-    private static RowKey row(ByteSource source) {
-        byte[] bytes = source.getSized();
-        if (bytes.length == 0) throw new MalformedException("a row without a key");
-        return new RowKey(bytes);
-    }
-
     private static RowKey end(RowKey from, ByteSource source) {
-        RowKey end = row(source);
+        RowKey end = Fields.row(source);
         if (from.compareTo(end) > 0) throw new MalformedException("a range that ends before it begins");
         return end;
     }
@@ -292,17 +268,5 @@ public final class QuorumCodec {
         long value = source.getVarint();
         if (value < 1 || value > Integer.MAX_VALUE) throw new MalformedException("number " + value);
         return (int) value;
-    }
-
-    private static <T> void put(List<T> all, ByteSink sink, BiConsumer<T, ByteSink> each) {
-        sink.putVarint(all.size());
-        for (T one : all) each.accept(one, sink);
-    }
-
-    private static <T> List<T> list(ByteSource source, int bytesEach, Function<ByteSource, T> each) {
-        int count = source.getCount(bytesEach);
-        List<T> all = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) all.add(each.apply(source));
-        return all;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.core.quorum;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.merge.Cell;
 import io.quorate.core.partition.KeyHash;
 import io.quorate.core.store.RowKey;
@@ -105,11 +106,7 @@ public record Rowset(SortedMap<RowKey, Cell> cells, long clean) {
     /// Appends the encoded rows to a sink.
     public void encode(ByteSink sink) {
         sink.putLong(clean);
-        sink.putVarint(cells.size());
-        cells.forEach((row, cell) -> {
-            sink.putSized(row.bytes());
-            sink.putSized(cell.encoded());
-        });
+        Fields.put(sink, cells, Fields::putRow, (cell, to) -> to.putSized(cell.encoded()));
     }
 
     /// Decodes what [#encode] wrote.
@@ -117,12 +114,8 @@ public record Rowset(SortedMap<RowKey, Cell> cells, long clean) {
     /// @throws io.quorate.core.wire.MalformedException if the bytes are no rows
     public static Rowset decode(ByteSource source) {
         long clean = source.getLong();
-        int count = source.getCount(2);
-        SortedMap<RowKey, Cell> cells = new TreeMap<>();
-        for (int i = 0; i < count; i++) {
-            var row = new RowKey(source.getSized());
-            cells.put(row, Cell.of(source.getSized()));
-        }
+        SortedMap<RowKey, Cell> cells =
+                Fields.map(source, 2, from -> new RowKey(from.getSized()), from -> Cell.of(from.getSized()));
         return new Rowset(cells, clean);
     }
 }

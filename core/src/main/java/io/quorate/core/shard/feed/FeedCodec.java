@@ -1,10 +1,10 @@
 package io.quorate.core.shard.feed;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.store.FeedRows.Place;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
-import java.util.ArrayList;
 import java.util.List;
 
 /// The encoding of a [FeedMessage].
@@ -118,9 +118,6 @@ final class FeedCodec {
     }
 
     private static List<Event> events(ByteSource source) {
-        int count = source.getCount(2 * Long.BYTES);
-        List<Event> events = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) events.add(new Event(Place.decode(source), source.getSized()));
-        return events;
+        return Fields.list(source, 2 * Long.BYTES, from -> new Event(Place.decode(from), from.getSized()));
     }
 }

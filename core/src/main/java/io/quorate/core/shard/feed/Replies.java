@@ -1,5 +1,6 @@
 package io.quorate.core.shard.feed;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.ValueType;
 import io.quorate.core.command.ValueTypes;
@@ -78,10 +79,7 @@ final class Replies {
     }
 
     private static List<Reply> parts(byte[] event, ByteSource source) {
-        int count = source.getCount(1);
-        List<Reply> parts = new ArrayList<>(count);
-        for (; count > 0; count--) parts.add(bulk(event, source));
-        return parts;
+        return Fields.list(source, 1, from -> bulk(event, from));
     }
 
     private static Reply deadlines(byte[] event, ByteSource source) {

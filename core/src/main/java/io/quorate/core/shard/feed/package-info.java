@@ -5,7 +5,7 @@
 /// them, and [Budgets] keeps all partitions within `changes-bytes`. On the client's shard a [Reading] merges the
 /// partitions, and the [Readers] that wait share one [Tail].
 ///
-/// Holds F1 to F10 (docs/internals/protocol/feeds.md). May use `bulk`, `collection`, `command`, `commitlog`,
+/// Holds F1 to F10 (docs/internals/protocol/feeds.md). May use `bulk`, `codec`, `collection`, `command`, `commitlog`,
 /// `control.metadata`, `identity`, `partition`, `rpc`, `rule`, `shard.env`, `shard.hold`, `shard.partition`,
 /// `shard.request`, `shard.slots`, `store`, `table`, `time`, `txn` and `wire`. Used by `shard` and `server`.
 @NullMarked

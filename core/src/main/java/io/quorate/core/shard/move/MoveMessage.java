@@ -2,6 +2,7 @@ package io.quorate.core.shard.move;
 
 import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.control.metadata.Move;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.rpc.RequestId;
@@ -12,7 +13,6 @@ import io.quorate.core.store.WriteSet;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
-import java.util.ArrayList;
 import java.util.List;
 
 /// A message about moves. Each may be lost, repeated, late and out of order.
@@ -112,8 +112,7 @@ public sealed interface MoveMessage {
                 taken.request().encode(sink);
                 sink.putText(taken.status().name());
                 taken.counts().encode(sink);
-                sink.putVarint(taken.holders().size());
-                for (NodeId holder : taken.holders()) holder.encode(sink);
+                Fields.put(sink, taken.holders(), NodeId::encode);
             }
             case Cancel cancel -> {
                 sink.putByte(CANCEL);
@@ -138,37 +137,26 @@ public sealed interface MoveMessage {
                         source.getVarint(),
                         source.getVarint(),
                         source.getLong(),
-                        rows(source),
+                        Fields.list(source, 3, MoveMessage::row),
                         source.remaining() == 0 ? List.of() : CarriedWatch.decode(source));
             case TAKEN ->
                 new Taken(
                         RequestId.decode(source),
                         source.getOneOf(Status.values()),
                         SpanRow.Counts.decode(source),
-                        holders(source));
+                        Fields.list(source, NodeId.BYTES, NodeId::decode));
             case CANCEL -> new Cancel(Move.decode(source));
             case SPLIT -> new Split(source.getInt(), source.getSized());
             default -> throw new MalformedException("a message of moves of the unknown kind " + kind);
         };
     }
 
-    private static List<NodeId> holders(ByteSource source) {
-        List<NodeId> holders = new ArrayList<>();
-        for (int left = source.getCount(NodeId.BYTES); left > 0; left--) holders.add(NodeId.decode(source));
-        return holders;
-    }
-
-    private static List<Row> rows(ByteSource source) {
-        List<Row> rows = new ArrayList<>();
-        for (int left = source.getCount(3); left > 0; left--) {
-            int bits = source.getByte();
-            var key = new RowKey(source.getSized());
-            byte[] value = source.getSized();
-            if (key.bytes().length == 0) throw new MalformedException("an empty row key");
-            rows.add(new Row(
-                    (bits & IS_PUT) == 0 ? new WriteSet.Change.Delete(key) : new WriteSet.Change.Put(key, value),
-                    (bits & IS_NEW) != 0));
-        }
-        return rows;
+    private static Row row(ByteSource source) {
+        int bits = source.getByte();
+        RowKey key = Fields.row(source);
+        byte[] value = source.getSized();
+        return new Row(
+                (bits & IS_PUT) == 0 ? new WriteSet.Change.Delete(key) : new WriteSet.Change.Put(key, value),
+                (bits & IS_NEW) != 0);
     }
 }

@@ -7,7 +7,7 @@
 ///
 /// Holds: at most one partition serves a key, and it has every acknowledged write to that key.
 ///
-/// May use `commitlog`, `control.metadata`, `control.placement`, `identity`, `node.host`, `once`, `partition`,
+/// May use `codec`, `commitlog`, `control.metadata`, `control.placement`, `identity`, `node.host`, `once`, `partition`,
 /// `rpc`, `rule`, `shard.env`, `shard.gc`, `shard.hold`, `shard.load`, `shard.multi`, `shard.partition`,
 /// `shard.request`, `shard.slots`, `store`, `table`, `txn` and `wire`.
 @NullMarked

@@ -1,5 +1,6 @@
 package io.quorate.core.shard.request;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.command.Levels;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
@@ -80,12 +81,10 @@ public record Receipt(
     private void encodeOwn(ByteSink sink) {
         sink.putText(table);
         sink.putText(level.name());
-        sink.putVarint(version.epoch());
-        sink.putVarint(version.offset());
+        version.encode(sink);
         sink.putSignedVarint(staleMillis.orElse(-1));
         answeredBy.encode(sink);
-        sink.putVarint(acknowledgedBy.size());
-        for (NodeId node : acknowledgedBy) node.encode(sink);
+        Fields.put(sink, acknowledgedBy, NodeId::encode);
     }
 
     /// Decodes a receipt written by [#encode].
@@ -107,9 +106,7 @@ public record Receipt(
         var version = new Position(source.getVarint(), source.getVarint());
         long stale = source.getSignedVarint();
         NodeId answeredBy = NodeId.decode(source);
-        int count = source.getCount(NodeId.BYTES);
-        List<NodeId> acknowledgedBy = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) acknowledgedBy.add(NodeId.decode(source));
+        List<NodeId> acknowledgedBy = Fields.list(source, NodeId.BYTES, NodeId::decode);
         OptionalLong staleMillis = stale < 0 ? OptionalLong.empty() : OptionalLong.of(stale);
         return new Receipt(table, level, version, staleMillis, answeredBy, acknowledgedBy);
     }

@@ -1,6 +1,6 @@
 package io.quorate.core.control.bootstrap;
 
-import io.quorate.core.control.metadata.Fields;
+import io.quorate.core.codec.Fields;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;

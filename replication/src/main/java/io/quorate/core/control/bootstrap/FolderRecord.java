@@ -1,7 +1,7 @@
 package io.quorate.core.control.bootstrap;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.control.bootstrap.FolderHistory.Run;
-import io.quorate.core.control.metadata.Fields;
 import io.quorate.core.control.metadata.Member;
 import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.control.metadata.Sorted;
@@ -9,7 +9,6 @@ import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -154,14 +153,8 @@ public record FolderRecord(
         node.encode(sink);
         sink.putText(state.name());
         history.encode(sink);
-        Fields.put(sink, seen.entrySet(), (each, to) -> {
-            each.getKey().encode(to);
-            each.getValue().encode(to);
-        });
-        Fields.put(sink, holders.entrySet(), (each, to) -> {
-            each.getKey().encode(to);
-            to.putText(each.getValue());
-        });
+        Fields.put(sink, seen, NodeId::encode, Run::encode);
+        Fields.put(sink, holders, NodeId::encode, Fields::putText);
         sink.putLong(formerClusterId);
     }
 
@@ -170,12 +163,8 @@ public record FolderRecord(
         NodeId node = NodeId.decode(source);
         State state = source.getOneOf(State.values());
         FolderHistory history = FolderHistory.decode(source);
-        SortedMap<NodeId, Run> seen = new TreeMap<>();
-        for (var each : Fields.list(source, NodeId.BYTES, from -> Map.entry(NodeId.decode(from), Run.decode(from))))
-            seen.put(each.getKey(), each.getValue());
-        SortedMap<NodeId, String> holders = new TreeMap<>();
-        for (var each : Fields.list(source, NodeId.BYTES, from -> Map.entry(NodeId.decode(from), from.getText())))
-            holders.put(each.getKey(), each.getValue());
+        SortedMap<NodeId, Run> seen = Fields.map(source, NodeId.BYTES, NodeId::decode, Run::decode);
+        SortedMap<NodeId, String> holders = Fields.map(source, NodeId.BYTES, NodeId::decode, ByteSource::getText);
         return new FolderRecord(node, state, history, seen, holders, source.getLong());
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.core.control.bootstrap;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.control.metadata.Addresses;
-import io.quorate.core.control.metadata.Fields;
 import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.wire.ByteSink;
@@ -100,7 +100,7 @@ public record Introduction(Newcomer newcomer, List<String> list, State state, St
         List<String> entries = new ArrayList<>(list);
         if (!restore.isEmpty()) entries.add(RESTORE + restore);
         if (newcomer.isFrontEnd()) entries.add(FRONT_END);
-        Fields.put(sink, entries, (name, to) -> to.putText(name));
+        Fields.put(sink, entries, Fields::putText);
         switch (state) {
             case State.Empty empty -> {
                 sink.putByte(EMPTY);

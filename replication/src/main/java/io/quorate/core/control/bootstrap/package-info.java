@@ -3,7 +3,7 @@
 /// Begin at [Arrival]. [Formation] decides how nodes become a cluster, and [Founding] makes its first change.
 /// [Vouching] finds out whether a node's folder is an old copy.
 ///
-/// May use `control.metadata`, `control.placement`, `identity`, `membership`, `partition`, `rule`, `table` and
+/// May use `codec`, `control.metadata`, `control.placement`, `identity`, `membership`, `partition`, `rule`, `table` and
 /// `wire`.
 @NullMarked
 package io.quorate.core.control.bootstrap;

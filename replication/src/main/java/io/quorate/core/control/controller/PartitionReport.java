@@ -1,10 +1,9 @@
 package io.quorate.core.control.controller;
 
-import io.quorate.core.control.metadata.Fields;
+import io.quorate.core.codec.Fields;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
-import io.quorate.core.wire.MalformedException;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedSet;

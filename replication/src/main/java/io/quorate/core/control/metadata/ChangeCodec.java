@@ -1,5 +1,6 @@
 package io.quorate.core.control.metadata;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.partition.GatherMode;
@@ -11,8 +12,6 @@ import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /// Encodes changes: one byte for the kind, then the fields in the order of the record.
 public final class ChangeCodec {
@@ -213,11 +212,8 @@ public final class ChangeCodec {
             case Change.UsersChanged changed -> {
                 sink.putByte(USERS_CHANGED);
                 sink.putVarint(changed.version());
-                Fields.put(sink, changed.written().entrySet(), (user, to) -> {
-                    to.putText(user.getKey());
-                    to.putText(user.getValue());
-                });
-                Fields.put(sink, changed.removed(), (name, to) -> to.putText(name));
+                Fields.put(sink, changed.written(), Fields::putText, Fields::putText);
+                Fields.put(sink, changed.removed(), Fields::putText);
                 sink.putByte(changed.areAllInReach() ? 1 : 0);
                 sink.putLong(changed.wish());
             }
@@ -226,7 +222,7 @@ public final class ChangeCodec {
                 sink.putVarint(changed.version());
                 sink.putVarint(changed.next());
                 LibraryList.putCodes(sink, changed.written());
-                Fields.put(sink, changed.removed(), (name, to) -> to.putText(name));
+                Fields.put(sink, changed.removed(), Fields::putText);
                 sink.putLong(changed.wish());
             }
             case Change.LibraryPiece piece -> {
@@ -337,12 +333,7 @@ public final class ChangeCodec {
     /// @throws MalformedException if the bytes are not a change
     public static Change decode(ByteSource source) {
         int kind = source.getByte();
-        try {
-            return decode(kind, source);
-        } catch (IllegalArgumentException impossible) {
-            // Well-formed numbers may be out of a record's range, such as the size of an empty replica set.
-            throw new MalformedException(String.valueOf(impossible.getMessage()));
-        }
+        return Fields.decoded(() -> decode(kind, source));
     }
 
     private static Change decode(int kind, ByteSource source) {
@@ -432,7 +423,7 @@ public final class ChangeCodec {
             case USERS_CHANGED ->
                 new Change.UsersChanged(
                         source.getVarint(),
-                        rulesByName(source),
+                        Fields.map(source, 2, ByteSource::getText, ByteSource::getText),
                         Fields.list(source, 1, ByteSource::getText),
                         Fields.flag(source),
                         source.getLong());
@@ -456,12 +447,6 @@ public final class ChangeCodec {
             case RAISED -> new Change.Raised(Fields.smallNumber(source));
             default -> throw new MalformedException("unknown kind of change: " + kind);
         };
-    }
-
-    private static SortedMap<String, String> rulesByName(ByteSource source) {
-        SortedMap<String, String> rules = new TreeMap<>();
-        for (int left = source.getCount(2); left > 0; left--) rules.put(source.getText(), source.getText());
-        return rules;
     }
 
     private static void node(int kind, NodeId node, ByteSink sink) {

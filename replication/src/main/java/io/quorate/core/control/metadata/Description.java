@@ -1,5 +1,6 @@
 package io.quorate.core.control.metadata;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.identity.FeatureLevel;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ShardId;
@@ -219,7 +220,7 @@ public record Description(String name, List<String> addresses, String zone, int 
 
     void encode(ByteSink sink) {
         sink.putText(name);
-        Fields.put(sink, addresses, (address, to) -> to.putText(address));
+        Fields.put(sink, addresses, Fields::putText);
         sink.putText(zone);
         sink.putVarint(weight);
     }

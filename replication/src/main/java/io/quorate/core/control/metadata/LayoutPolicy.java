@@ -1,5 +1,6 @@
 package io.quorate.core.control.metadata;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.partition.GatherMode;
 import io.quorate.core.table.Division;
 import io.quorate.core.table.PlacementClass;

@@ -2,6 +2,7 @@ package io.quorate.core.control.metadata;
 
 import static io.quorate.core.control.metadata.RefusedException.unless;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.wire.ByteSink;
@@ -138,10 +139,7 @@ public record LibraryList(long version, SortedMap<String, Code> byName, SortedMa
     void encode(ByteSink sink) {
         sink.putVarint(version);
         putCodes(sink, byName);
-        Fields.put(sink, wishes.entrySet(), (wish, to) -> {
-            to.putVarint(wish.getKey());
-            to.putLong(wish.getValue());
-        });
+        Fields.put(sink, wishes, (replaced, to) -> to.putVarint(replaced), (wish, to) -> to.putLong(wish));
         if (upload.pieces().isEmpty()) return;
         sink.putLong(upload.wish());
         Fields.put(sink, upload.pieces(), (piece, to) -> to.putSized(piece.bytes()));
@@ -150,10 +148,7 @@ public record LibraryList(long version, SortedMap<String, Code> byName, SortedMa
     static LibraryList decode(ByteSource source) {
         long version = source.getVarint();
         SortedMap<String, Code> byName = codes(source);
-        SortedMap<Long, Long> wishes = new TreeMap<>();
-        for (int left = source.getCount(1 + Long.BYTES); left > 0; left--) {
-            wishes.put(source.getVarint(), source.getLong());
-        }
+        SortedMap<Long, Long> wishes = Fields.map(source, 1 + Long.BYTES, ByteSource::getVarint, ByteSource::getLong);
         Upload upload = source.remaining() > 0
                 ? new Upload(source.getLong(), Fields.list(source, 1, from -> new Code(from.getSized())))
                 : Upload.NONE;
@@ -161,15 +156,10 @@ public record LibraryList(long version, SortedMap<String, Code> byName, SortedMa
     }
 
     static void putCodes(ByteSink sink, SortedMap<String, Code> byName) {
-        Fields.put(sink, byName.entrySet(), (library, to) -> {
-            to.putText(library.getKey());
-            to.putSized(library.getValue().bytes());
-        });
+        Fields.put(sink, byName, Fields::putText, (code, to) -> to.putSized(code.bytes()));
     }
 
     static SortedMap<String, Code> codes(ByteSource source) {
-        SortedMap<String, Code> byName = new TreeMap<>();
-        for (int left = source.getCount(2); left > 0; left--) byName.put(source.getText(), new Code(source.getSized()));
-        return byName;
+        return Fields.map(source, 2, ByteSource::getText, from -> new Code(from.getSized()));
     }
 }

@@ -6,6 +6,7 @@ import static io.quorate.core.control.metadata.Member.State.REMOVED;
 import static io.quorate.core.control.metadata.Member.State.SPARE;
 import static io.quorate.core.control.metadata.RefusedException.unless;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ProcessId;
 import io.quorate.core.rule.Rule;

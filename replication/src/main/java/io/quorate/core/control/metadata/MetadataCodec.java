@@ -1,5 +1,6 @@
 package io.quorate.core.control.metadata;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.table.Feeds;
 import io.quorate.core.table.PipelineOrder;

@@ -1,5 +1,6 @@
 package io.quorate.core.control.metadata;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.wire.ByteSink;
@@ -72,11 +73,11 @@ public record PartitionId(int placement, int number) implements Comparable<Parti
         return new PartitionId(Math.floorDiv(code, HashSlot.COUNT), Math.floorMod(code, HashSlot.COUNT));
     }
 
-    void encode(ByteSink sink) {
+    public void encode(ByteSink sink) {
         sink.putVarint(code());
     }
 
-    static PartitionId decode(ByteSource source) {
+    public static PartitionId decode(ByteSource source) {
         return of(Fields.smallNumber(source));
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.core.control.metadata;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.table.PlacementClass;
 import io.quorate.core.wire.ByteSink;
@@ -65,8 +66,7 @@ public record ReplicaSet(List<NodeId> nodes) {
     }
 
     void encode(ByteSink sink) {
-        sink.putVarint(nodes.size());
-        for (NodeId node : nodes) node.encode(sink);
+        Fields.put(sink, nodes, NodeId::encode);
     }
 
     static ReplicaSet decode(ByteSource source) {

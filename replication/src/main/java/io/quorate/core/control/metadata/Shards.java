@@ -2,6 +2,7 @@ package io.quorate.core.control.metadata;
 
 import static io.quorate.core.control.metadata.RefusedException.unless;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.wire.ByteSink;

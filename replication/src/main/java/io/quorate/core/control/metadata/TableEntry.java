@@ -1,5 +1,6 @@
 package io.quorate.core.control.metadata;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeyScope;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// A table, and the progress of its pending definition.
@@ -240,10 +240,7 @@ public record TableEntry(
         Fields.put(sink, open, (number, to) -> to.putVarint(number));
         if (isTask()) Fields.put(sink, scopes, KeyScope::encode);
         if (!isRelocating()) return;
-        Fields.put(sink, moved.entrySet(), (each, to) -> {
-            to.putVarint(each.getKey());
-            to.putVarint(each.getValue());
-        });
+        Fields.put(sink, moved, (number, to) -> to.putVarint(number), (place, to) -> to.putVarint(place));
     }
 
     static TableEntry decode(ByteSource source) {
@@ -255,9 +252,9 @@ public record TableEntry(
                 source.getOneOf(Phase.values()),
                 new TreeSet<>(Fields.list(source, 1, Fields::smallNumber)));
         List<KeyScope> scopes = entry.isTask() ? Fields.list(source, 1, KeyScope::decode) : List.of();
-        SortedMap<Integer, Integer> moved = new TreeMap<>();
-        for (int left = entry.isRelocating() ? source.getCount(2) : 0; left > 0; left--)
-            moved.put(Fields.smallNumber(source), Fields.smallNumber(source));
+        SortedMap<Integer, Integer> moved = entry.isRelocating()
+                ? Fields.map(source, 2, Fields::smallNumber, Fields::smallNumber)
+                : entry.moved;
         return new TableEntry(
                 entry.table, entry.former, entry.version, entry.wish, entry.phase, entry.open, moved, scopes);
     }

@@ -1,10 +1,11 @@
 package io.quorate.core.control.metadata;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.Collections;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.Function;
 
 /// The times that tables have taken along to other partitions. A watermark from before a move holds after it, because
 /// the new partitions stamp all writes above that time.
@@ -78,19 +79,15 @@ public record TableTimes(SortedMap<String, Time> byName) {
     }
 
     void encode(ByteSink sink) {
-        Fields.put(sink, byName.entrySet(), (each, to) -> {
-            to.putText(each.getKey());
-            to.putVarint(each.getValue().floorMillis());
-            to.putVarint(each.getValue().version());
-            to.putVarint(each.getValue().leastMillis());
+        Fields.put(sink, byName, Fields::putText, (time, to) -> {
+            to.putVarint(time.floorMillis());
+            to.putVarint(time.version());
+            to.putVarint(time.leastMillis());
         });
     }
 
     static TableTimes decode(ByteSource source) {
-        SortedMap<String, Time> byName = new TreeMap<>();
-        for (int count = Fields.smallNumber(source); count > 0; count--) {
-            byName.put(source.getText(), new Time(source.getVarint(), source.getVarint(), source.getVarint()));
-        }
-        return new TableTimes(byName);
+        Function<ByteSource, Time> time = from -> new Time(from.getVarint(), from.getVarint(), from.getVarint());
+        return new TableTimes(Fields.map(source, 4, ByteSource::getText, time));
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.core.control.metadata;
 
 import static io.quorate.core.control.metadata.RefusedException.unless;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.control.metadata.TableEntry.Phase;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;

@@ -2,6 +2,7 @@ package io.quorate.core.control.metadata;
 
 import static io.quorate.core.control.metadata.RefusedException.unless;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
@@ -110,10 +111,9 @@ public record UserList(
     void encode(ByteSink sink) {
         sink.putVarint(version);
         sink.putByte(isKnownToAll ? 1 : 0);
-        Fields.put(sink, byName.entrySet(), (user, to) -> {
-            to.putText(user.getKey());
-            to.putText(user.getValue().rules());
-            to.putVarint(user.getValue().since());
+        Fields.put(sink, byName, Fields::putText, (user, to) -> {
+            to.putText(user.rules());
+            to.putVarint(user.since());
         });
         Fields.put(sink, wishes, (wish, to) -> to.putLong(wish));
     }
@@ -121,10 +121,8 @@ public record UserList(
     static UserList decode(ByteSource source) {
         long version = source.getVarint();
         boolean isKnownToAll = Fields.flag(source);
-        SortedMap<String, Entry> users = new TreeMap<>();
-        for (int left = source.getCount(3); left > 0; left--) {
-            users.put(source.getText(), new Entry(source.getText(), source.getVarint()));
-        }
+        SortedMap<String, Entry> users =
+                Fields.map(source, 3, ByteSource::getText, from -> new Entry(from.getText(), from.getVarint()));
         return new UserList(true, version, isKnownToAll, users, Fields.list(source, Long.BYTES, ByteSource::getLong));
     }
 }

@@ -3,7 +3,7 @@
 /// Begin at [Metadata]: immutable, and changed only by a [Change], which it applies or refuses. The rules for replica
 /// sets and epochs are in [PartitionState], and [Ring] decides where replicas should be.
 ///
-/// May use `identity`, `partition`, `rule`, `table`, `time` and `wire`.
+/// May use `codec`, `identity`, `partition`, `rule`, `table`, `time` and `wire`.
 ///
 /// Must hold: an epoch is given to one process, once; the replica sets that can be in force at one time differ by one
 /// replica, so their majorities overlap; a removed identity never counts again. After Ongaro 2014, section 4.1 (one

@@ -1,5 +1,6 @@
 package io.quorate.core.node.host;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.identity.ShardId;
 import io.quorate.core.rpc.MessageKind;
@@ -107,11 +108,7 @@ final class Relays implements PeerService {
 
     private static void putHeads(NodeId origin, Map<NodeId, byte[]> heads, ByteSink sink) {
         origin.encode(sink);
-        sink.putVarint(heads.size());
-        heads.forEach((to, head) -> {
-            to.encode(sink);
-            sink.putSized(head);
-        });
+        Fields.put(sink, heads, NodeId::encode, (head, to) -> to.putSized(head));
     }
 
     @Override
@@ -122,9 +119,7 @@ final class Relays implements PeerService {
     @Override
     public void receive(ShardId from, ByteSource message) {
         NodeId origin = NodeId.decode(message);
-        Map<NodeId, byte[]> heads = new TreeMap<>();
-        for (int left = message.getCount(NodeId.BYTES); left > 0; left--)
-            heads.put(NodeId.decode(message), message.getSized());
+        Map<NodeId, byte[]> heads = Fields.map(message, NodeId.BYTES, NodeId::decode, ByteSource::getSized);
         byte[] tail = message.getBytes(message.remaining());
         heads.forEach((to, head) -> {
             if (to.equals(self)) {

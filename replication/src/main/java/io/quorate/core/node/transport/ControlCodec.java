@@ -1,5 +1,8 @@
 package io.quorate.core.node.transport;
 
+import static io.quorate.core.codec.Fields.natural;
+
+import io.quorate.core.codec.Fields;
 import io.quorate.core.control.controller.PartitionReport;
 import io.quorate.core.control.metadata.ChangeCodec;
 import io.quorate.core.control.metadata.PartitionId;
@@ -13,13 +16,11 @@ import io.quorate.core.table.TableFigures;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import io.quorate.core.wire.MalformedException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Encodes messages about the cluster: one byte for the kind, then the fields in the order of the record.
@@ -68,11 +69,7 @@ public final class ControlCodec {
                 sink.putVarint(reported.start());
                 sink.putVarint(reported.epoch());
                 sink.putVarint(reported.number());
-                sink.putVarint(reported.reports().size());
-                reported.reports().forEach((partition, report) -> {
-                    sink.putVarint(partition.code());
-                    report.encode(sink);
-                });
+                Fields.put(sink, reported.reports(), PartitionId::encode, PartitionReport::encode);
                 sink.putVarint(reported.metadataIndex());
                 if (reported.isStopping()) sink.putByte(1);
             }
@@ -87,48 +84,36 @@ public final class ControlCodec {
             }
             case ControlMessage.HandOver handOver -> {
                 sink.putByte(HAND_OVER);
-                sink.putVarint(handOver.partition().code());
+                handOver.partition().encode(sink);
                 sink.putVarint(handOver.epoch());
                 handOver.successor().encode(sink);
             }
             case ControlMessage.MarksAsked(long start, long number, long sum) -> {
-                sink.putByte(MARKS_ASKED);
-                sink.putVarint(start);
-                sink.putVarint(number);
+                putHead(MARKS_ASKED, start, number, sink);
                 sink.putLong(sum);
             }
             case ControlMessage.LossesAsked(long start, long number, String table) -> {
-                sink.putByte(LOSSES_ASKED);
-                sink.putVarint(start);
-                sink.putVarint(number);
+                putHead(LOSSES_ASKED, start, number, sink);
                 sink.putText(table);
             }
             case ControlMessage.LossesTold(long start, long number, long unlistedCount, List<LostWrite> writes) -> {
-                sink.putByte(LOSSES_TOLD);
-                sink.putVarint(start);
-                sink.putVarint(number);
+                putHead(LOSSES_TOLD, start, number, sink);
                 sink.putVarint(unlistedCount);
-                sink.putVarint(writes.size());
-                writes.forEach(write -> write.encode(sink));
+                Fields.put(sink, writes, LostWrite::encode);
             }
             case ControlMessage.DiscardsAsked(
                     long start,
                     long number,
                     PartitionId partition,
                     Optional<RowKey> from) -> {
-                sink.putByte(DISCARDS_ASKED);
-                sink.putVarint(start);
-                sink.putVarint(number);
-                sink.putVarint(partition.code());
+                putHead(DISCARDS_ASKED, start, number, sink);
+                partition.encode(sink);
                 put(from, sink);
             }
             case ControlMessage.DiscardsTold(long start, long number, PartitionId partition, DiscardPart part) -> {
-                sink.putByte(DISCARDS_TOLD);
-                sink.putVarint(start);
-                sink.putVarint(number);
-                sink.putVarint(partition.code());
-                sink.putVarint(part.discards().size());
-                part.discards().forEach(discard -> discard.encode(sink));
+                putHead(DISCARDS_TOLD, start, number, sink);
+                partition.encode(sink);
+                Fields.put(sink, part.discards(), Discard::encode);
                 sink.putVarint(part.droppedCount());
                 put(part.next(), sink);
             }
@@ -142,34 +127,28 @@ public final class ControlCodec {
             }
             case ControlMessage.EntriesSought(PartitionId partition, SortedSet<Position> entries) -> {
                 sink.putByte(ENTRIES_SOUGHT);
-                sink.putVarint(partition.code());
-                put(entries, sink);
+                partition.encode(sink);
+                Fields.put(sink, entries, Position::encode);
             }
             case ControlMessage.EntriesJudged(
                     PartitionId partition,
                     SortedSet<Position> kept,
                     SortedSet<Position> lost) -> {
                 sink.putByte(ENTRIES_JUDGED);
-                sink.putVarint(partition.code());
-                put(kept, sink);
-                put(lost, sink);
+                partition.encode(sink);
+                Fields.put(sink, kept, Position::encode);
+                Fields.put(sink, lost, Position::encode);
             }
             case ControlMessage.FiguresAsked(long start, long number, String table) -> {
-                sink.putByte(FIGURES_ASKED);
-                sink.putVarint(start);
-                sink.putVarint(number);
+                putHead(FIGURES_ASKED, start, number, sink);
                 sink.putText(table);
             }
             case ControlMessage.FiguresTold(long start, long number, TableFigures figures) -> {
-                sink.putByte(FIGURES_TOLD);
-                sink.putVarint(start);
-                sink.putVarint(number);
+                putHead(FIGURES_TOLD, start, number, sink);
                 figures.encode(sink);
             }
             case ControlMessage.MarksTold told -> {
-                sink.putByte(MARKS_TOLD);
-                sink.putVarint(told.start());
-                sink.putVarint(told.number());
+                putHead(MARKS_TOLD, told.start(), told.number(), sink);
                 sink.putByte(told.isAsAsked() ? 1 : 0);
                 sink.putVarint(told.ends().size());
                 told.ends().forEach((partition, end) -> {
@@ -180,9 +159,11 @@ public final class ControlCodec {
         }
     }
 
-    private static void put(SortedSet<Position> positions, ByteSink sink) {
-        sink.putVarint(positions.size());
-        positions.forEach(position -> position.encode(sink));
+    /// Begins a question or an answer with the id of the request.
+    private static void putHead(int kind, long start, long number, ByteSink sink) {
+        sink.putByte(kind);
+        sink.putVarint(start);
+        sink.putVarint(number);
     }
 
     /// Reads a message that fills a source.
@@ -190,12 +171,7 @@ public final class ControlCodec {
     /// @throws MalformedException if the bytes are not a message
     public static ControlMessage decode(ByteSource source) {
         int kind = source.getByte();
-        try {
-            return message(kind, source);
-        } catch (IllegalArgumentException impossible) {
-            // Well-formed numbers may be out of a record's range, such as a partition beyond the last placement.
-            throw new MalformedException(String.valueOf(impossible.getMessage()));
-        }
+        return Fields.decoded(() -> message(kind, source));
     }
 
     private static ControlMessage message(int kind, ByteSource source) {
@@ -210,57 +186,51 @@ public final class ControlCodec {
                         natural(source),
                         natural(source),
                         natural(source),
-                        reports(source),
+                        Fields.map(source, REPORT_BYTES_MIN, PartitionId::decode, PartitionReport::decode),
                         natural(source),
                         source.remaining() > 0 && source.getByte() == 1);
             case DELAYED -> new ControlMessage.Delayed(natural(source));
             case NOTED -> new ControlMessage.Noted(natural(source), natural(source));
-            case HAND_OVER -> new ControlMessage.HandOver(partition(source), natural(source), NodeId.decode(source));
+            case HAND_OVER ->
+                new ControlMessage.HandOver(PartitionId.decode(source), natural(source), NodeId.decode(source));
             case MARKS_ASKED -> new ControlMessage.MarksAsked(natural(source), natural(source), source.getLong());
             case MARKS_TOLD ->
                 new ControlMessage.MarksTold(natural(source), natural(source), source.getByte() == 1, ends(source));
             case LOSSES_ASKED -> new ControlMessage.LossesAsked(natural(source), natural(source), source.getText());
             case LOSSES_TOLD ->
-                new ControlMessage.LossesTold(natural(source), natural(source), natural(source), lostWrites(source));
+                new ControlMessage.LossesTold(
+                        natural(source),
+                        natural(source),
+                        natural(source),
+                        Fields.list(source, LOST_WRITE_BYTES_MIN, LostWrite::decode));
             case DISCARDS_ASKED ->
-                new ControlMessage.DiscardsAsked(natural(source), natural(source), partition(source), row(source));
+                new ControlMessage.DiscardsAsked(
+                        natural(source), natural(source), PartitionId.decode(source), row(source));
             case DISCARDS_TOLD ->
                 new ControlMessage.DiscardsTold(
                         natural(source),
                         natural(source),
-                        partition(source),
-                        new DiscardPart(discards(source), natural(source), row(source)));
+                        PartitionId.decode(source),
+                        new DiscardPart(
+                                Fields.list(source, DISCARD_BYTES_MIN, Discard::decode), natural(source), row(source)));
             case METADATA_AWAITED -> new ControlMessage.MetadataAwaited(natural(source));
             case METADATA_KNOWN -> new ControlMessage.MetadataKnown(natural(source));
             case FIGURES_ASKED -> new ControlMessage.FiguresAsked(natural(source), natural(source), source.getText());
             case FIGURES_TOLD ->
                 new ControlMessage.FiguresTold(natural(source), natural(source), TableFigures.decode(source));
-            case ENTRIES_SOUGHT -> new ControlMessage.EntriesSought(partition(source), positions(source));
+            case ENTRIES_SOUGHT -> new ControlMessage.EntriesSought(PartitionId.decode(source), positions(source));
             case ENTRIES_JUDGED ->
-                new ControlMessage.EntriesJudged(partition(source), positions(source), positions(source));
+                new ControlMessage.EntriesJudged(PartitionId.decode(source), positions(source), positions(source));
             default -> throw new MalformedException("unknown kind of message about the cluster: " + kind);
         };
     }
 
-    private static SortedMap<PartitionId, PartitionReport> reports(ByteSource source) {
-        int count = source.getCount(REPORT_BYTES_MIN);
-        SortedMap<PartitionId, PartitionReport> reports = new TreeMap<>();
-        for (int i = 0; i < count; i++) reports.put(partition(source), PartitionReport.decode(source));
-        return reports;
-    }
-
     private static SortedMap<Integer, Long> ends(ByteSource source) {
-        int count = source.getCount(END_BYTES_MIN);
-        SortedMap<Integer, Long> ends = new TreeMap<>();
-        for (int i = 0; i < count; i++) ends.put(partition(source).code(), natural(source));
-        return ends;
+        return Fields.map(source, END_BYTES_MIN, from -> PartitionId.decode(from).code(), Fields::natural);
     }
 
     private static SortedSet<Position> positions(ByteSource source) {
-        SortedSet<Position> positions = new TreeSet<>();
-        int count = source.getCount(POSITION_BYTES_MIN);
-        for (int i = 0; i < count; i++) positions.add(Position.decode(source));
-        return positions;
+        return new TreeSet<>(Fields.list(source, POSITION_BYTES_MIN, Position::decode));
     }
 
     /// A row is never empty, so an empty one stands for none.
@@ -271,31 +241,5 @@ public final class ControlCodec {
     private static Optional<RowKey> row(ByteSource source) {
         byte[] bytes = source.getSized();
         return bytes.length == 0 ? Optional.empty() : Optional.of(new RowKey(bytes));
-    }
-
-    private static List<Discard> discards(ByteSource source) {
-        int count = source.getCount(DISCARD_BYTES_MIN);
-        List<Discard> discards = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) discards.add(Discard.decode(source));
-        return discards;
-    }
-
-    private static List<LostWrite> lostWrites(ByteSource source) {
-        int count = source.getCount(LOST_WRITE_BYTES_MIN);
-        List<LostWrite> writes = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) writes.add(LostWrite.decode(source));
-        return writes;
-    }
-
-    private static PartitionId partition(ByteSource source) {
-        long code = natural(source);
-        if (code > Integer.MAX_VALUE) throw new MalformedException("partition number out of range: " + code);
-        return PartitionId.of((int) code);
-    }
-
-    private static long natural(ByteSource source) {
-        long number = source.getVarint();
-        if (number < 0) throw new MalformedException("a negative number: " + number);
-        return number;
     }
 }

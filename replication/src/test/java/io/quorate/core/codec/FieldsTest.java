@@ -1,4 +1,4 @@
-package io.quorate.core.control.metadata;
+package io.quorate.core.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
