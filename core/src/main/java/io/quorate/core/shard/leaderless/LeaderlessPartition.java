@@ -1,5 +1,7 @@
 package io.quorate.core.shard.leaderless;
 
+import static io.quorate.core.control.metadata.Seating.nodes;
+
 import io.quorate.core.command.Reply;
 import io.quorate.core.commitlog.LogRecord;
 import io.quorate.core.control.metadata.Change;
@@ -246,10 +248,6 @@ public final class LeaderlessPartition implements LeaderlessCopy {
 
     private static Seats seats(Seating seating) {
         return new Seats(seating.version(), nodes(seating.current()), nodes(seating.next()), nodes(seating.absent()));
-    }
-
-    private static List<NodeId> nodes(List<Seat> seats) {
-        return seats.stream().map(Seat::node).toList();
     }
 
     /// Finds out whether the rows belong to this node's seat, and begins with them or without any.

@@ -2,6 +2,7 @@ package io.quorate.core.control.metadata;
 
 import static io.quorate.core.control.metadata.RefusedException.unless;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.wire.ByteSink;
@@ -48,6 +49,11 @@ public record LeaderlessPlacements(int lastId, SortedMap<Integer, LeaderlessPlac
         LeaderlessPlacement placement = byId.get(id.placement());
         if (placement == null || id.number() >= placement.partitions().size()) return Optional.empty();
         return Optional.of(placement.partitions().get(id.number()));
+    }
+
+    /// The nodes of a partition's current replica set; none if there is no such partition.
+    public List<NodeId> replicasOf(PartitionId id) {
+        return find(id).map(seating -> Seating.nodes(seating.current())).orElse(List.of());
     }
 
     /// True if a partition existed and was dropped.

@@ -1,5 +1,6 @@
 package io.quorate.core.control.metadata;
 
+import io.quorate.core.codec.Fields;
 import io.quorate.core.partition.GatheredKeys;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeyScope;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// A table, and the progress of its pending definition.
@@ -79,22 +79,10 @@ public record TableEntry(
             throw new IllegalArgumentException("a table that is " + phase + " and was " + former);
     }
 
-    /// An entry that is no task.
-    public TableEntry(
-            Table table,
-            Optional<Table> former,
-            long version,
-            long wish,
-            Phase phase,
-            SortedSet<Integer> open,
-            SortedMap<Integer, Integer> moved) {
-        this(table, former, version, wish, phase, open, moved, List.of());
-    }
-
     /// An entry of a table of which no key has moved.
     public TableEntry(
             Table table, Optional<Table> former, long version, long wish, Phase phase, SortedSet<Integer> open) {
-        this(table, former, version, wish, phase, open, Collections.emptySortedMap());
+        this(table, former, version, wish, phase, open, Collections.emptySortedMap(), List.of());
     }
 
     /// An entry of a table that does not move.
@@ -135,13 +123,13 @@ public record TableEntry(
 
     /// The entry with fewer open partitions, but at least one.
     TableEntry with(SortedSet<Integer> stillOpen) {
-        return new TableEntry(table, former, version, wish, phase, stillOpen, moved);
+        return new TableEntry(table, former, version, wish, phase, stillOpen, moved, List.of());
     }
 
     /// The entry after more keys of an old partition have left.
     TableEntry with(int number, int endSlot, boolean areGathered) {
-        return new TableEntry(
-                table, former, version, wish, phase, open, Sorted.with(moved, number, placeOf(endSlot, areGathered)));
+        SortedMap<Integer, Integer> further = Sorted.with(moved, number, placeOf(endSlot, areGathered));
+        return new TableEntry(table, former, version, wish, phase, open, further, List.of());
     }
 
     private static int placeOf(int slot, boolean isGathered) {
@@ -252,10 +240,7 @@ public record TableEntry(
         Fields.put(sink, open, (number, to) -> to.putVarint(number));
         if (isTask()) Fields.put(sink, scopes, KeyScope::encode);
         if (!isRelocating()) return;
-        Fields.put(sink, moved.entrySet(), (each, to) -> {
-            to.putVarint(each.getKey());
-            to.putVarint(each.getValue());
-        });
+        Fields.put(sink, moved, (number, to) -> to.putVarint(number), (place, to) -> to.putVarint(place));
     }
 
     static TableEntry decode(ByteSource source) {
@@ -267,9 +252,9 @@ public record TableEntry(
                 source.getOneOf(Phase.values()),
                 new TreeSet<>(Fields.list(source, 1, Fields::smallNumber)));
         List<KeyScope> scopes = entry.isTask() ? Fields.list(source, 1, KeyScope::decode) : List.of();
-        SortedMap<Integer, Integer> moved = new TreeMap<>();
-        for (int left = entry.isRelocating() ? source.getCount(2) : 0; left > 0; left--)
-            moved.put(Fields.smallNumber(source), Fields.smallNumber(source));
+        SortedMap<Integer, Integer> moved = entry.isRelocating()
+                ? Fields.map(source, 2, Fields::smallNumber, Fields::smallNumber)
+                : entry.moved;
         return new TableEntry(
                 entry.table, entry.former, entry.version, entry.wish, entry.phase, entry.open, moved, scopes);
     }
