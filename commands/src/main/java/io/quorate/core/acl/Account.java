@@ -1,6 +1,7 @@
 package io.quorate.core.acl;
 
 import io.quorate.core.command.Command;
+import io.quorate.core.command.NamedValues;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -47,16 +48,6 @@ public final class Account {
             boolean needsNoPassword,
             boolean skipsSanitizing,
             List<String> hashes,
-            List<Selector> selectors) {
-        this(name, isOn, needsNoPassword, skipsSanitizing, hashes, selectors, 0);
-    }
-
-    private Account(
-            String name,
-            boolean isOn,
-            boolean needsNoPassword,
-            boolean skipsSanitizing,
-            List<String> hashes,
             List<Selector> selectors,
             long id) {
         this.id = id;
@@ -77,7 +68,7 @@ public final class Account {
     ///
     /// @param hasAllChannels as `acl-pubsub-default` says
     public static Account named(String name, boolean hasAllChannels) {
-        return new Account(name, false, false, false, List.of(), List.of(Selector.empty(hasAllChannels)));
+        return new Account(name, false, false, false, List.of(), List.of(Selector.empty(hasAllChannels)), 0);
     }
 
     /// The name of a new user.
@@ -114,7 +105,7 @@ public final class Account {
     /// @param password empty for `nopass`
     public Account withOnlyPassword(byte[] password) {
         List<String> only = password.length == 0 ? List.of() : List.of(Digests.sha256Hex(password));
-        return new Account(name(), isOn, only.isEmpty(), skipsSanitizing, only, selectors());
+        return new Account(name(), isOn, only.isEmpty(), skipsSanitizing, only, selectors(), 0);
     }
 
     /// An account of the parts of three accounts with the same name.
@@ -127,7 +118,8 @@ public final class Account {
                 passwords.needsNoPassword,
                 rights.skipsSanitizing,
                 passwords.hashes,
-                rights.selectors());
+                rights.selectors(),
+                0);
     }
 
     /// True if another account of this name has the same passwords, or needs none too.
@@ -296,22 +288,22 @@ public final class Account {
 
     /// The reply of `ACL GETUSER`.
     public Reply details() {
-        List<Reply> pairs = new ArrayList<>();
-        pairs.addAll(List.of(
-                Reply.bulk("flags"),
-                new Reply.Members(flags().stream().map(Reply::bulk).toList())));
-        pairs.addAll(List.of(Reply.bulk("passwords"), Reply.bulks(bytesOf(hashes))));
-        pairs.addAll(details(selectors[0]));
-        Stream<Reply> others = Stream.of(selectors).skip(1).map(each -> new Reply.Pairs(details(each)));
-        pairs.addAll(List.of(Reply.bulk("selectors"), Reply.array(others.toList())));
-        return new Reply.Pairs(pairs);
+        NamedValues values = new NamedValues()
+                .with("flags", new Reply.Members(flags().stream().map(Reply::bulk).toList()))
+                .with("passwords", Reply.bulks(bytesOf(hashes)));
+        List<Reply> others = Stream.of(selectors)
+                .skip(1)
+                .map(each -> withRules(new NamedValues(), each).reply())
+                .toList();
+        return withRules(values, selectors[0])
+                .with("selectors", Reply.array(others))
+                .reply();
     }
 
-    private static List<Reply> details(Selector selector) {
-        return List.of(
-                Reply.bulk("commands"), joined(selector.commands().words()),
-                Reply.bulk("keys"), joined(selector.keys().words()),
-                Reply.bulk("channels"), joined(selector.channels().words()));
+    private static NamedValues withRules(NamedValues values, Selector selector) {
+        return values.with("commands", joined(selector.commands().words()))
+                .with("keys", joined(selector.keys().words()))
+                .with("channels", joined(selector.channels().words()));
     }
 
     private static Reply joined(List<String> words) {

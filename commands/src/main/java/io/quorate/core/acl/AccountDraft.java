@@ -50,7 +50,7 @@ final class AccountDraft {
         }
         List<Selector> selectors = new ArrayList<>(others);
         selectors.addFirst(root.done());
-        return new Account(name, isOn, needsNoPassword, skipsSanitizing, List.copyOf(hashes), selectors);
+        return new Account(name, isOn, needsNoPassword, skipsSanitizing, List.copyOf(hashes), selectors, 0);
     }
 
     /// The rules, with the words of each selector joined.

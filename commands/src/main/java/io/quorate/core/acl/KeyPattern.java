@@ -2,7 +2,6 @@ package io.quorate.core.acl;
 
 import io.quorate.core.command.Glob;
 import io.quorate.core.table.TableName;
-import io.quorate.core.wire.ByteSink;
 import java.util.Arrays;
 
 /// One rule about keys: a pattern of keys, or of the names of tables, and the access that it gives.
@@ -29,9 +28,8 @@ final class KeyPattern {
         this.access = access;
         this.bytes = bytes;
         glob = new Glob(bytes);
-        var literal = new ByteSink(bytes.length + 1);
-        int end = copyBeginning(bytes, literal);
-        beginning = literal.toByteArray();
+        beginning = glob.beginning();
+        int end = glob.firstWildcard();
         isPrefix = end == bytes.length - 1 && bytes[end] == '*';
     }
 
@@ -48,23 +46,6 @@ final class KeyPattern {
         if (isOfTables && pattern.isEmpty()) throw WrongRule.syntax();
         if (isOfTables && pattern.contains(":")) throw new WrongRule("The name of a table has no ':'");
         return new KeyPattern(isOfTables, access == 0 ? BOTH : access, Words.bytes(pattern));
-    }
-
-    /// The bytes with which every match of a pattern begins.
-    static byte[] beginningOf(byte[] pattern) {
-        var literal = new ByteSink(pattern.length + 1);
-        copyBeginning(pattern, literal);
-        return literal.toByteArray();
-    }
-
-    /// @return index of the first wildcard; the pattern's length if there is none
-    private static int copyBeginning(byte[] pattern, ByteSink literal) {
-        int at = 0;
-        while (at < pattern.length && pattern[at] != '*' && pattern[at] != '?' && pattern[at] != '[') {
-            if (pattern[at] == '\\' && at + 1 < pattern.length) at++;
-            literal.putByte(pattern[at++]);
-        }
-        return at;
     }
 
     /// The same for all rules that differ in their access only.

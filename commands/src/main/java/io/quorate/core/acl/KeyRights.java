@@ -2,6 +2,7 @@ package io.quorate.core.acl;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.Glob;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.KeyRange.Search;
 import io.quorate.core.command.KeyRange.Use;
@@ -130,7 +131,7 @@ final class KeyRights {
         byte[] start = Words.bytes(isNamed ? reach.table() + ':' : "");
         // Keys with the prefix of a table that does not exist are those of `default`.
         boolean exists = !isNamed || tables.own(start);
-        byte[] beginning = KeyPattern.beginningOf(reach.pattern());
+        byte[] beginning = new Glob(reach.pattern()).beginning();
         return Arrays.stream(patterns).anyMatch(each -> switch (reach.need()) {
             case NONE -> true;
             case SOME -> each.names(table) || each.mayMatchIn(start, tables);

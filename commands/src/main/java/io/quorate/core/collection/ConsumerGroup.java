@@ -234,6 +234,15 @@ public final class ConsumerGroup {
         changePending(owner, -1);
     }
 
+    /// Removes the pending entry with an id.
+    ///
+    /// @return whether there was one
+    public boolean release(StreamId id) {
+        PendingEntry entry = pending(id);
+        if (entry != null) remove(entry);
+        return entry != null;
+    }
+
     private void changePending(Consumer consumer, long change) {
         consumer.changePending(change);
         pendingCount += change;

@@ -68,7 +68,7 @@ public record Contents(List<byte[]> assigned, List<byte[]> removed, byte[] end) 
         List<byte[]> parts = new ArrayList<>();
         FieldTimes.inHead(fields, head.fieldDeadlineMillis(), source).forEach((name, millis) -> {
             parts.add(name);
-            parts.add(FieldTimes.bytes(millis));
+            parts.add(Scored.bytes(millis));
         });
         return parts;
     }

@@ -12,26 +12,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The rows of one generation, as a transaction sees and changes them.
-final class ElementRows {
+///
+/// @param generation [io.quorate.core.store.Head#NO_GENERATION] for a collection without rows
+record ElementRows(Transaction transaction, Key key, long generation) {
     private static final byte[] NO_BYTES = new byte[0];
 
     /// Memory of a cached element beside its name and value, roughly.
     private static final int CACHED_ROW_BYTES = 36;
-
-    private final Transaction transaction;
-    private final Key key;
-    private final long generation;
-
-    ElementRows(Transaction transaction, Key key, long generation) {
-        this.transaction = transaction;
-        this.key = key;
-        this.generation = generation;
-    }
-
-    /// The generation, or [io.quorate.core.store.Head#NO_GENERATION] for a collection without rows.
-    long generation() {
-        return generation;
-    }
 
     /// The value of an element; null if there is no such element.
     byte @Nullable [] get(byte[] element) {

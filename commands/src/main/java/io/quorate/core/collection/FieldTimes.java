@@ -182,7 +182,7 @@ final class FieldTimes {
 
     private void put(byte[] name, long millis) {
         rows.put(timeKey(millis, name), NO_BYTES);
-        rows.put(element(name), bytes(millis));
+        rows.put(element(name), Scored.bytes(millis));
     }
 
     /// Reads the deadlines for the head row, to which the fields return.
@@ -238,20 +238,14 @@ final class FieldTimes {
     }
 
     private static byte[] timeKey(long millis, byte[] name) {
-        return key(BY_TIME, ElementRows.join(bytes(millis), name));
+        return key(BY_TIME, ElementRows.join(Scored.bytes(millis), name));
     }
 
     private static long millisOf(Element byTime) {
-        return new ByteSource(byTime.key(), START.length + 1, Long.BYTES).getLong();
+        return Scored.number(byTime.key(), START.length + 1);
     }
 
     private static byte[] nameOf(Element byTime) {
         return Arrays.copyOfRange(byTime.key(), TIME_PREFIX, byTime.key().length);
-    }
-
-    static byte[] bytes(long millis) {
-        var sink = new ByteSink(Long.BYTES);
-        sink.putLong(millis);
-        return sink.toByteArray();
     }
 }

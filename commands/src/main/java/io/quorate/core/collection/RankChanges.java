@@ -4,6 +4,7 @@ import io.quorate.core.collection.RankIndex.Span;
 import io.quorate.core.store.NotResidentException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -39,13 +40,8 @@ final class RankChanges {
         }
 
         private static int countUpTo(List<byte[]> orders, byte[] upper) {
-            int low = 0;
-            for (int high = orders.size(); low < high; ) {
-                int middle = low + high >>> 1;
-                if (Arrays.compareUnsigned(orders.get(middle), upper) <= 0) low = middle + 1;
-                else high = middle;
-            }
-            return low;
+            int found = Collections.binarySearch(orders, upper, Arrays::compareUnsigned);
+            return found >= 0 ? found + 1 : -found - 1;
         }
     }
 

@@ -2,6 +2,7 @@ package io.quorate.core.collection;
 
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import java.nio.ByteBuffer;
 
 /// The id of a stream's entry: a time and a number that distinguishes the entries of a millisecond.
 ///
@@ -64,13 +65,11 @@ public record StreamId(long millis, long sequence) implements Comparable<StreamI
 
     /// Bytes in the order of ids behind a prefix.
     byte[] behind(byte[] prefix) {
-        byte[] bytes = new byte[prefix.length + BYTES];
-        System.arraycopy(prefix, 0, bytes, 0, prefix.length);
-        for (int i = 0; i < Long.BYTES; i++) {
-            bytes[prefix.length + i] = (byte) (millis >>> 56 - 8 * i);
-            bytes[prefix.length + Long.BYTES + i] = (byte) (sequence >>> 56 - 8 * i);
-        }
-        return bytes;
+        return ByteBuffer.allocate(prefix.length + BYTES)
+                .put(prefix)
+                .putLong(millis)
+                .putLong(sequence)
+                .array();
     }
 
     /// Reads the id at the end of some bytes.

@@ -6,13 +6,12 @@ import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyEvents;
 import io.quorate.core.store.NotResidentException;
-import io.quorate.core.store.RowKey;
-import io.quorate.core.store.Scan;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.Digests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -311,19 +310,7 @@ public final class Execution {
 
     /// As [#read(Key)], for several keys: all rows that are missing in memory are fetched together.
     public List<@Nullable Head> readAll(List<Key> keys) {
-        List<@Nullable Head> heads = new ArrayList<>(keys.size());
-        List<RowKey> rows = new ArrayList<>();
-        List<Scan> scans = new ArrayList<>();
-        for (Key key : keys) {
-            try {
-                heads.add(read(key));
-            } catch (NotResidentException missing) {
-                rows.addAll(missing.rows());
-                scans.addAll(missing.scans());
-            }
-        }
-        if (heads.size() < keys.size()) throw new NotResidentException(rows, scans);
-        return heads;
+        return Gathering.<Key, @Nullable Head>each(keys, this::read);
     }
 
     /// As [#read(Key)], for a string.
@@ -397,6 +384,13 @@ public final class Execution {
     public void effect(Runnable effect) {
         if (effects == null) effects = new ArrayList<>(1);
         effects.add(effect);
+    }
+
+    /// The reply to work that begins as an [#effect], and completes that reply in the end.
+    public Reply later(Consumer<Reply.Later> work) {
+        var reply = new Reply.Later();
+        effect(() -> work.accept(reply));
+        return reply;
     }
 
     /// As [#effect], for state of this node that cannot wait for other nodes: a run over several partitions has this

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Runs the commands of one transaction so that n missing rows cost neither n runs nor, as a rule, n round trips.
 ///
@@ -30,6 +31,26 @@ public final class Gathering {
     private static final int FRUITLESS_MAX = 200;
 
     private Gathering() {}
+
+    /// The result of a read for each of some inputs, in order.
+    ///
+    /// @throws NotResidentException once for all rows that the reads miss
+    public static <T, R extends @Nullable Object> List<R> each(List<T> inputs, Function<T, R> read) {
+        List<R> results = new ArrayList<>(inputs.size());
+        List<RowKey> rows = new ArrayList<>();
+        List<Scan> scans = new ArrayList<>();
+        for (T input : inputs) {
+            try {
+                results.add(read.apply(input));
+            } catch (NotResidentException missing) {
+                if (missing.isElsewhere()) throw missing;
+                rows.addAll(missing.rows());
+                scans.addAll(missing.scans());
+            }
+        }
+        if (results.size() < inputs.size()) throw new NotResidentException(rows, scans);
+        return results;
+    }
 
     /// The replies of all commands, in order.
     ///

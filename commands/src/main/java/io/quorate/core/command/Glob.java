@@ -1,5 +1,6 @@
 package io.quorate.core.command;
 
+import io.quorate.core.wire.ByteSink;
 import java.util.Arrays;
 
 /// A Redis glob pattern over bytes: `*`, `?`, `[abc]`, `[^a-z]`, and `\` before a literal character.
@@ -30,6 +31,26 @@ public final class Glob {
     /// True if the pattern is `*` alone.
     public boolean isAll() {
         return pattern.length == 1 && pattern[0] == '*';
+    }
+
+    /// The index of the first wildcard; the pattern's length if there is none.
+    public int firstWildcard() {
+        int at = 0;
+        while (at < pattern.length && pattern[at] != '*' && pattern[at] != '?' && pattern[at] != '[') {
+            at += pattern[at] == '\\' ? 2 : 1;
+        }
+        return Math.min(at, pattern.length);
+    }
+
+    /// The bytes with which every match begins.
+    public byte[] beginning() {
+        int end = firstWildcard();
+        var literal = new ByteSink(end + 1);
+        for (int at = 0; at < end; at++) {
+            if (pattern[at] == '\\' && at + 1 < end) at++;
+            literal.putByte(pattern[at]);
+        }
+        return literal.toByteArray();
     }
 
     /// True if the bytes from `from` (inclusive) to `to` (exclusive) match.

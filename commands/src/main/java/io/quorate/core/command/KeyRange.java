@@ -29,7 +29,6 @@ public record KeyRange(
         String notes,
         Search search,
         Optional<Function<byte[][], Set<Use>>> usesOf) {
-
     /// How keys are found.
     public sealed interface Search {
         /// The keys are at the places given by `first`, `last` and `step`.
@@ -140,6 +139,11 @@ public record KeyRange(
     /// Keys that are not at fixed places.
     public static KeyRange found(Search search, String notes, Use... uses) {
         return new KeyRange(0, 0, 1, EnumSet.copyOf(List.of(uses)), notes, search, Optional.empty());
+    }
+
+    /// The same keys, with notes about their uses.
+    public KeyRange noting(String text) {
+        return new KeyRange(first, last, step, uses, text, search, usesOf);
     }
 
     private static KeyRange every(int first, int last, int step, Use... uses) {

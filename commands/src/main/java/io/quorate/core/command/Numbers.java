@@ -31,6 +31,21 @@ public final class Numbers {
         return valueOf(bytes, from, to);
     }
 
+    /// Parses a signed 64-bit number with a lower bound.
+    ///
+    /// @throws Refusal with the error if the bytes are no such number
+    public static long atLeast(long min, byte[] bytes, String error) {
+        if (!isInteger(bytes, 0, bytes.length)) throw new Refusal(error);
+        long number = valueOf(bytes, 0, bytes.length);
+        if (number < min) throw new Refusal(error);
+        return number;
+    }
+
+    /// As [#atLeast], without a bound.
+    public static long integer(byte[] bytes, String error) {
+        return atLeast(Long.MIN_VALUE, bytes, error);
+    }
+
     /// True if bytes are an unsigned number below 2^64. Redis reads cursors and the ids of entries less strictly than
     /// integers: white space, `+` and zeros may come first, and `-` may stand before zero.
     public static boolean isUnsigned(byte[] bytes) {
@@ -76,10 +91,17 @@ public final class Numbers {
     ///
     /// @throws Refusal if it is not a number, or negative
     public static long positive(Execution execution, int place) {
-        byte[] bytes = execution.argument(place);
-        boolean isCount = isInteger(bytes, 0, bytes.length) && bytes[0] != '-';
-        if (!isCount) throw new Refusal("ERR value is out of range, must be positive");
-        return valueOf(bytes, 0, bytes.length);
+        return atLeast(0, execution.argument(place), "ERR value is out of range, must be positive");
+    }
+
+    /// The result of an increment.
+    ///
+    /// @throws Refusal if it does not fit
+    public static long sum(long former, long increment) {
+        long sum = former + increment;
+        // The sum has overflowed if its sign differs from that of both operands.
+        if (((former ^ sum) & (increment ^ sum)) < 0) throw new Refusal("ERR increment or decrement would overflow");
+        return sum;
     }
 
     /// A number as bytes.

@@ -54,7 +54,8 @@ public record OptionWords(int first, List<String> conditions, List<String> leadi
         return place - first;
     }
 
-    private int end(byte[][] arguments) {
+    /// The index behind the last option of a request.
+    public int end(byte[][] arguments) {
         return leading.isEmpty() ? arguments.length : first + leadingCount(arguments);
     }
 

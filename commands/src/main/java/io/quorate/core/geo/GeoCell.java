@@ -38,7 +38,7 @@ public record GeoCell(long column, long row, int steps) {
     /// The smallest cell with a score.
     public static GeoCell ofScore(double score) {
         long bits = (long) score;
-        return new GeoCell(everySecond(bits >>> 1), everySecond(bits), STEPS_MAX);
+        return new GeoCell(Long.compress(bits >>> 1, EVEN_BITS), Long.compress(bits, EVEN_BITS), STEPS_MAX);
     }
 
     /// The position that a score stands for: the middle of its cell.
@@ -55,7 +55,7 @@ public record GeoCell(long column, long row, int steps) {
 
     /// The cell's number.
     public long number() {
-        return spread(column) << 1 | spread(row);
+        return Long.expand(column, EVEN_BITS) << 1 | Long.expand(row, EVEN_BITS);
     }
 
     /// The score of the first position in this cell.
@@ -103,15 +103,5 @@ public record GeoCell(long column, long row, int steps) {
             text.append(ALPHABET.charAt((int) (bits >>> left) & (1 << BITS_PER_CHARACTER) - 1));
         }
         return text.append(ALPHABET.charAt(0)).toString();
-    }
-
-    /// Puts a zero in front of each of the lower 32 bits.
-    private static long spread(long value) {
-        return Long.expand(value, EVEN_BITS);
-    }
-
-    /// Takes every second bit, from the lowest on.
-    private static long everySecond(long bits) {
-        return Long.compress(bits, EVEN_BITS);
     }
 }

@@ -20,9 +20,7 @@ public final class FunctionDump {
             sink.putByte(LIBRARY);
             PackedStrings.putString(sink, code, 0, code.length);
         }
-        sink.putShort(Short.reverseBytes((short) Dump.VERSION));
-        sink.putLong(Long.reverseBytes(Crc64.of(sink.array(), sink.size())));
-        return sink.toByteArray();
+        return Dump.payloadOf(sink, Dump.VERSION);
     }
 
     /// The libraries of a payload.

@@ -71,19 +71,16 @@ public final class PackedStrings {
 
     /// @param length any 64 bits
     public static void putLength(ByteSink sink, long length) {
-        if (length < 0) {
+        if (length < 0 || length > 0xffff_ffffL) {
             sink.putByte(LENGTH_64);
             sink.putLong(length);
         } else if (length < 0x40) {
             sink.putByte((int) length);
         } else if (length < 0x4000) {
             sink.putShort((int) length | 0x4000);
-        } else if (length <= 0xffff_ffffL) {
+        } else {
             sink.putByte(LENGTH_32);
             sink.putInt((int) length);
-        } else {
-            sink.putByte(LENGTH_64);
-            sink.putLong(length);
         }
     }
 

@@ -6,6 +6,7 @@ import io.quorate.core.command.Course;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Layout;
+import io.quorate.core.command.NamedValues;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.metadata.PartitionId;
@@ -207,13 +208,9 @@ public final class Planning implements Course {
         }
         if (cut == null && replies.isEmpty()) {
             // Any leader takes the cut. It knows which partitions there are.
-            return new Step.Ask(List.of(new Part(
-                    known.areas().stream()
-                            .filter(this::isAsked)
-                            .findFirst()
-                            .orElseThrow()
-                            .partition(),
-                    new byte[][] {ascii(CUT), ascii(Long.toString(index))})));
+            Layout.Area any = known.areas().stream().filter(this::isAsked).findFirst().orElseThrow();
+            byte[][] request = {ascii(CUT), ascii(Long.toString(index))};
+            return new Step.Ask(List.of(new Part(any.partition(), request)));
         }
         if (cut == null) {
             List<Reply> both = ((Reply.Array) replies.getFirst()).elements();
@@ -310,23 +307,16 @@ public final class Planning implements Course {
             nodes.add(Reply.array(
                     List.of(Reply.bulk(copy.address()), Reply.bulk(copy.zone()), Reply.bulk(copy.tlsAddress()))));
         }
-        return new Reply.Pairs(List.of(
-                Reply.bulk("partition"),
-                Reply.integer(area.partition()),
-                Reply.bulk("first-slot"),
-                Reply.integer(slot < 0 ? area.firstSlot() : slot),
-                Reply.bulk("last-slot"),
-                Reply.integer(slot < 0 ? area.firstSlot() + area.slotCount() - 1 : slot),
-                Reply.bulk("keys"),
-                Reply.integer(keyCount),
-                Reply.bulk("position"),
-                Reply.integer(position),
-                Reply.bulk("level"),
-                levelOf(tablesOf(area)).map(Reply::bulk).orElse(Reply.NULL),
-                Reply.bulk("copies"),
-                Reply.array(nodes),
-                Reply.bulk("token"),
-                Reply.bulk(token(area).at(position).encoded())));
+        return new NamedValues()
+                .with("partition", area.partition())
+                .with("first-slot", slot < 0 ? area.firstSlot() : slot)
+                .with("last-slot", slot < 0 ? area.lastSlot() : slot)
+                .with("keys", keyCount)
+                .with("position", position)
+                .with("level", levelOf(tablesOf(area)).map(Reply::bulk).orElse(Reply.NULL))
+                .with("copies", Reply.array(nodes))
+                .with("token", token(area).at(position).encoded())
+                .reply();
     }
 
     /// The level at which a read of one key sees as much as a page; empty if only a transaction does, at the leader.

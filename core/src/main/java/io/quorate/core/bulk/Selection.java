@@ -1,11 +1,11 @@
 package io.quorate.core.bulk;
 
 import io.quorate.core.command.Errors;
+import io.quorate.core.command.Glob;
 import io.quorate.core.command.Reach;
 import io.quorate.core.partition.HashSlot;
 import io.quorate.core.partition.KeySpan;
 import io.quorate.core.partition.PrefixSet;
-import io.quorate.core.wire.ByteSink;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -50,12 +50,7 @@ public record Selection(String table, byte[] pattern) {
 
     /// The bytes with which every matching key begins.
     byte[] prefix() {
-        var prefix = new ByteSink(pattern.length);
-        for (int i = 0; i < pattern.length && pattern[i] != '*' && pattern[i] != '?' && pattern[i] != '['; i++) {
-            if (pattern[i] == '\\' && i + 1 < pattern.length) i++;
-            prefix.putByte(pattern[i]);
-        }
-        return prefix.toByteArray();
+        return new Glob(pattern).beginning();
     }
 
     /// The slot of all matching keys, if the pattern begins with a whole hash tag; else -1.

@@ -5,6 +5,7 @@ import io.quorate.core.command.Glob;
 import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.catalog.DataCommands;
+import io.quorate.core.command.element.ElementCursor;
 import io.quorate.core.command.keyspace.ScanRequest;
 import io.quorate.core.merge.Cell;
 import io.quorate.core.quorum.CellRow;
@@ -12,9 +13,7 @@ import io.quorate.core.quorum.Copy;
 import io.quorate.core.quorum.Found;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
-import io.quorate.core.store.TooLargeException;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,29 +23,20 @@ import org.jspecify.annotations.Nullable;
 /// Commands on all keys of a partition.
 ///
 /// Cursors are places in the order of keys, as nodes send them to each other.
-final class AllKeys {
+///
+/// @param strings null where values merge by type, and a key has many rows
+record AllKeys(Trial trial, @Nullable OneCell strings) {
     private static final int ROWS_MAX = 500;
     private static final RowKey START = CellRow.at(0);
     private static final RowKey END = RowKey.startOf(CellRow.SPACE + 1);
 
-    private final Trial trial;
-    /// Null where values merge by type, and a key has many rows.
-    private final @Nullable OneCell strings;
-
-    AllKeys(Trial trial, @Nullable OneCell strings) {
-        this.trial = trial;
-        this.strings = strings;
-    }
-
-    Map<Way, LeaderlessCommands.Body> bodies() {
-        Map<Way, LeaderlessCommands.Body> bodies = new EnumMap<>(Way.class);
+    void addTo(Map<Way, LeaderlessCommands.Body> bodies) {
         bodies.put(Way.COUNT_KEYS, this::count);
         bodies.put(Way.SCAN_KEYS, this::scan);
         bodies.put(Way.PAGE, request -> CellPages.read(request, strings));
         bodies.put(Way.LIST_KEYS, this::list);
         bodies.put(Way.PICK_KEY, this::pick);
         bodies.put(Way.FLUSH, this::clear);
-        return bodies;
     }
 
     // ---- The search ----
@@ -58,23 +48,12 @@ final class AllKeys {
     }
 
     /// Finds the keys that exist, in order. Of a large collection it reads the first elements only.
-    private final class Search {
-        private final Request request;
-        private final Each each;
-        private final Runnable end;
-        private final KeyFinder finder = new KeyFinder(strings);
+    private void search(Request request, RowKey from, Each each, Runnable end) {
+        search(request, new KeyFinder(strings), from, each, end);
+    }
 
-        Search(Request request, Each each, Runnable end) {
-            this.request = request;
-            this.each = each;
-            this.end = end;
-        }
-
-        void goOn(RowKey from) {
-            request.read(new Range(from, END, ROWS_MAX), this::take);
-        }
-
-        private void take(Found page) {
+    private static void search(Request request, KeyFinder finder, RowKey from, Each each, Runnable end) {
+        request.read(new Range(from, END, ROWS_MAX), page -> {
             for (Map.Entry<RowKey, Cell> row : page.rows().entrySet()) {
                 int type = finder.take(row.getKey(), row.getValue(), request.at.now());
                 if (type == 0 || each.key(CellRow.keyOf(row.getKey()), type, CellRow.placeOf(row.getKey()))) continue;
@@ -85,9 +64,9 @@ final class AllKeys {
                 end.run();
             } else {
                 RowKey next = finder.skipFrom(page.end().get());
-                request.at.later(() -> goOn(next));
+                request.at.later(() -> search(request, finder, next, each, end));
             }
-        }
+        });
     }
 
     // ---- Commands ----
@@ -98,13 +77,13 @@ final class AllKeys {
             count[0]++;
             return true;
         };
-        new Search(request, each, () -> request.answer(Reply.integer(count[0]))).goOn(START);
+        search(request, START, each, () -> request.answer(Reply.integer(count[0])));
     }
 
     private void scan(Request request) {
         ScanRequest asked = ScanRequest.of(trial.arguments(request), true, DataCommands.TYPES);
         if (asked.from() >= Key.PLACES) {
-            answer(request, 0, List.of());
+            request.answer(ElementCursor.nothing());
             return;
         }
         List<Reply> found = new ArrayList<>();
@@ -122,11 +101,7 @@ final class AllKeys {
             if (asked.filter().admits(key, 0, type)) found.add(Reply.bulk(key));
             return true;
         };
-        new Search(request, each, () -> answer(request, next[0], found)).goOn(CellRow.at(asked.from()));
-    }
-
-    private static void answer(Request request, long next, List<Reply> found) {
-        request.answer(Reply.array(List.of(Reply.bulk(Long.toString(next)), Reply.array(found))));
+        search(request, CellRow.at(asked.from()), each, () -> request.answer(ElementCursor.reply(next[0], found)));
     }
 
     private void list(Request request) {
@@ -138,10 +113,10 @@ final class AllKeys {
             if (!isAll && !glob.matches(key, 0, key.length)) return true;
             found.add(Reply.bulk(key));
             bytes[0] += key.length;
-            if (bytes[0] > trial.readBytesMax()) throw TooLargeException.read(trial.readBytesMax());
+            trial.requireReadable(bytes[0]);
             return true;
         };
-        new Search(request, each, () -> request.answer(Reply.array(found))).goOn(START);
+        search(request, START, each, () -> request.answer(Reply.array(found)));
     }
 
     private void pick(Request request) {
@@ -158,7 +133,7 @@ final class AllKeys {
             found[0] = key;
             return false;
         };
-        new Search(request, each, () -> next.accept(found[0])).goOn(from);
+        search(request, from, each, () -> next.accept(found[0]));
     }
 
     private void clear(Request request) {

@@ -12,7 +12,7 @@ import java.util.SortedMap;
 
 /// Removes keys, or what a passed deadline hides of them, where values merge by type: some rows in each write, because
 /// every element is removed by itself. What others write meanwhile survives.
-final class Clearing {
+record Clearing(Request request, List<KeyRows> keys, Clearing.What what, Runnable then) {
     /// Most rows of one write.
     private static final int ROWS_MAX = 500;
     /// Most keys of one write.
@@ -31,18 +31,6 @@ final class Clearing {
     /// @param key index of the next key
     /// @param from its next row; empty at its beginning
     private record Place(int key, Optional<RowKey> from) {}
-
-    private final Request request;
-    private final List<KeyRows> keys;
-    private final What what;
-    private final Runnable then;
-
-    private Clearing(Request request, List<KeyRows> keys, What what, Runnable then) {
-        this.request = request;
-        this.keys = keys;
-        this.what = what;
-        this.then = then;
-    }
 
     /// Clears keys in as many writes as are needed.
     static void of(Request request, List<KeyRows> keys, What what, Runnable then) {

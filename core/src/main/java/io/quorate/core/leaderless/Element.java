@@ -10,6 +10,7 @@ import io.quorate.core.store.Key;
 import io.quorate.core.store.Transaction;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// An element of a collection where values merge by type.
@@ -54,14 +55,8 @@ record Element(byte[] name, Dotted cell) {
         }
     }
 
-    /// Finds the values of elements in a transaction, as their cells keep them.
-    interface Values {
-        /// @return null if there is no such element
-        byte @Nullable [] of(byte[] name);
-    }
-
-    /// The values of a collection in a transaction.
-    static Values read(Transaction transaction, byte[] key, int type) {
+    /// Finds the values of a collection in a transaction by name, as their cells keep them; null for a missing one.
+    static Function<byte[], byte @Nullable []> read(Transaction transaction, byte[] key, int type) {
         Head head = transaction.head(Key.of(key));
         if (type != Head.SORTED_SET) return new Members(transaction, Key.of(key), type, head)::get;
         return name -> {

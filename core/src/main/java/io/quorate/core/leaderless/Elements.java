@@ -14,17 +14,16 @@ import io.quorate.core.merge.Cell;
 import io.quorate.core.quorum.Found;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.RowKey;
-import io.quorate.core.store.TooLargeException;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Commands about all elements of a hash, set or sorted set where values merge by type. They read the elements page by
 /// page, and keep only what the reply needs.
-final class Elements {
+record Elements(Trial trial, NamedElements named) {
     /// Elements from which a random one is picked. With one alone, an element with a wide gap in front of it would be
     /// picked more often.
     private static final int PICKED_FROM = 32;
@@ -36,21 +35,14 @@ final class Elements {
     /// Most elements that are removed in one write.
     private static final int REMOVED_MAX = 500;
 
-    private final Trial trial;
-    private final NamedElements named;
-
-    Elements(Trial trial, NamedElements named) {
-        this.trial = trial;
-        this.named = named;
-    }
-
-    Map<Way, LeaderlessCommands.Body> bodies() {
-        Map<Way, LeaderlessCommands.Body> bodies = new EnumMap<>(Way.class);
+    void addTo(Map<Way, LeaderlessCommands.Body> bodies) {
         bodies.put(Way.COUNT, request -> count(request, request.type()));
-        bodies.put(Way.LIST_MEMBERS, request -> list(request, Head.SET, Element::name, Reply.Members::new));
-        bodies.put(Way.LIST_FIELDS, request -> list(request, Head.HASH, Element::name, Reply::array));
-        bodies.put(Way.LIST_VALUES, request -> list(request, Head.HASH, Element::value, Reply::array));
-        bodies.put(Way.LIST_PAIRS, this::listHash);
+        bodies.put(Way.LIST_MEMBERS, request -> list(request, Head.SET, List.of(Element::name), Reply.Members::new));
+        bodies.put(Way.LIST_FIELDS, request -> list(request, Head.HASH, List.of(Element::name), Reply::array));
+        bodies.put(Way.LIST_VALUES, request -> list(request, Head.HASH, List.of(Element::value), Reply::array));
+        bodies.put(
+                Way.LIST_PAIRS,
+                request -> list(request, Head.HASH, List.of(Element::name, Element::value), Reply.Pairs::new));
         bodies.put(Way.PICK, request -> pick(request, request.type()));
         bodies.put(Way.SCAN, request -> scan(request, request.type()));
         bodies.put(Way.RANGE, this::range);
@@ -58,7 +50,6 @@ final class Elements {
         bodies.put(Way.COUNT_RANGE, this::countRange);
         bodies.put(Way.RANK, request -> rank(request, false));
         bodies.put(Way.REVERSE_RANK, request -> rank(request, true));
-        return bodies;
     }
 
     // ---- Commands about all elements ----
@@ -96,15 +87,9 @@ final class Elements {
         walk(request, type, elements -> count[0] += elements.size(), _ -> request.answer(Reply.integer(count[0])));
     }
 
-    private interface Part {
-        byte[] of(Element element);
-    }
-
-    private interface Listed {
-        Reply of(List<Reply> parts);
-    }
-
-    private void list(Request request, int type, Part part, Listed listed) {
+    /// @param shown the parts of each element that the reply has
+    private void list(
+            Request request, int type, List<Function<Element, byte[]>> shown, Function<List<Reply>, Reply> listed) {
         List<Reply> parts = new ArrayList<>();
         var size = new Size();
         walk(
@@ -112,25 +97,9 @@ final class Elements {
                 type,
                 elements -> {
                     size.add(elements);
-                    for (Element element : elements) parts.add(Reply.bulk(part.of(element)));
+                    for (Element element : elements) shown.forEach(part -> parts.add(Reply.bulk(part.apply(element))));
                 },
-                _ -> request.answer(listed.of(parts)));
-    }
-
-    private void listHash(Request request) {
-        List<Reply> pairs = new ArrayList<>();
-        var size = new Size();
-        walk(
-                request,
-                Head.HASH,
-                elements -> {
-                    size.add(elements);
-                    for (Element element : elements) {
-                        pairs.add(Reply.bulk(element.name()));
-                        pairs.add(Reply.bulk(element.value()));
-                    }
-                },
-                _ -> request.answer(new Reply.Pairs(pairs)));
+                _ -> request.answer(listed.apply(parts)));
     }
 
     /// Size of what a command keeps.
@@ -140,7 +109,7 @@ final class Elements {
         /// @throws TooLargeException if it is more than a command may read
         void add(List<Element> elements) {
             for (Element element : elements) bytes += element.bytes();
-            if (bytes > trial.readBytesMax()) throw TooLargeException.read(trial.readBytesMax());
+            trial.requireReadable(bytes);
         }
     }
 
@@ -167,7 +136,7 @@ final class Elements {
             keptCount = members.size();
             long bytes = 0;
             for (Scored member : members) bytes += member.member().length + (long) Double.BYTES;
-            if (bytes > trial.readBytesMax()) throw TooLargeException.read(trial.readBytesMax());
+            trial.requireReadable(bytes);
         }
     }
 
@@ -321,22 +290,16 @@ final class Elements {
 
     private void scan(Request request, int type) {
         ElementCursor cursor = ElementCursor.at(trial.arguments(request), 2);
-        boolean[] hasNoValues = {type == Head.SET};
         try {
-            Execution execution = trial.arguments(request);
-            cursor.withOptions(execution, 3, place -> {
-                if (type != Head.HASH || !execution.says(place, "NOVALUES")) return 0;
-                hasNoValues[0] = true;
-                return 1;
-            });
-            scan(request, type, cursor, hasNoValues[0]);
+            cursor.readOptions(trial.arguments(request), type);
+            scan(request, type, cursor);
         } catch (Refusal refused) {
             // As in Redis, the options of a key that does not exist are not looked at.
             walk(request, type, _ -> {}, hasAny -> request.answer(hasAny ? refused.reply() : ElementCursor.nothing()));
         }
     }
 
-    private void scan(Request request, int type, ElementCursor cursor, boolean hasNoValues) {
+    private void scan(Request request, int type, ElementCursor cursor) {
         var key = new KeyRows(request.arguments[1]);
         long place = cursor.place();
         if (place < 0 || place >= KeyRows.PLACES) {
@@ -366,23 +329,17 @@ final class Elements {
                 else rows = found.get(2).rows();
                 if (next == place) next = place + 1 == KeyRows.PLACES ? 0 : place + 1;
             }
-            request.answer(ElementCursor.reply(next, shown(request, cursor, key, state, rows, type, hasNoValues)));
+            List<Element> elements = NamedElements.of(request, key, state.deadline(), rows);
+            request.answer(ElementCursor.reply(next, shown(cursor, type, elements)));
         });
     }
 
-    private static List<Reply> shown(
-            Request request,
-            ElementCursor cursor,
-            KeyRows key,
-            KeyState state,
-            SortedMap<RowKey, Cell> rows,
-            int type,
-            boolean hasNoValues) {
+    private static List<Reply> shown(ElementCursor cursor, int type, List<Element> elements) {
         List<Reply> shown = new ArrayList<>();
-        for (Element element : NamedElements.of(request, key, state.deadline(), rows)) {
+        for (Element element : elements) {
             if (!cursor.matches(element.name())) continue;
             shown.add(Reply.bulk(element.name()));
-            if (hasNoValues) continue;
+            if (!cursor.hasValues()) continue;
             boolean hasScore = type == Head.SORTED_SET;
             shown.add(hasScore ? Reply.bulk(RealText.of(element.scored().score())) : Reply.bulk(element.value()));
         }

@@ -62,18 +62,18 @@ public final class LeaderlessCommands {
         this.commands = commands;
         var trial = new Trial(readBytesMax, writeBytesMax);
         var lastWrite = new LastWrite();
-        ofLastWrite.putAll(new WholeValues(trial, lastWrite).bodies());
-        ofLastWrite.putAll(new AllKeys(trial, lastWrite).bodies());
+        new WholeValues(trial, lastWrite).addTo(ofLastWrite);
+        new AllKeys(trial, lastWrite).addTo(ofLastWrite);
         var siblings = new Siblings();
-        ofSiblings.putAll(new WholeValues(trial, siblings).bodies());
-        ofSiblings.putAll(new AllKeys(trial, siblings).bodies());
-        ofSiblings.putAll(siblings.bodies());
-        ofMerged.putAll(new MergedKeys(trial).bodies());
+        new WholeValues(trial, siblings).addTo(ofSiblings);
+        new AllKeys(trial, siblings).addTo(ofSiblings);
+        siblings.addTo(ofSiblings);
+        new MergedKeys(trial).addTo(ofMerged);
         var named = new NamedElements(trial, witnesses);
-        ofMerged.putAll(named.bodies());
-        ofMerged.putAll(new Elements(trial, named).bodies());
-        ofMerged.putAll(new Together(trial).bodies());
-        ofMerged.putAll(new AllKeys(trial, null).bodies());
+        named.addTo(ofMerged);
+        new Elements(trial, named).addTo(ofMerged);
+        new Together(trial).addTo(ofMerged);
+        new AllKeys(trial, null).addTo(ofMerged);
         for (Conflict conflict : Conflict.values()) bodies(conflict).put(Way.LATENESS, CellLateness::read);
     }
 

@@ -12,7 +12,6 @@ import io.quorate.core.store.RowKey;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,18 +20,12 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Commands on keys of any type, and on strings and counters, where values merge by type.
-final class MergedKeys {
-    private final Trial trial;
-
-    MergedKeys(Trial trial) {
-        this.trial = trial;
-    }
-
-    Map<Way, LeaderlessCommands.Body> bodies() {
-        Map<Way, LeaderlessCommands.Body> bodies = new EnumMap<>(Way.class);
+record MergedKeys(Trial trial) {
+    void addTo(Map<Way, LeaderlessCommands.Body> bodies) {
         bodies.put(Way.READ, this::read);
         bodies.put(Way.READ_DEADLINE, this::look);
         bodies.put(Way.LOOK, this::look);
@@ -40,7 +33,6 @@ final class MergedKeys {
         bodies.put(Way.INCREMENT, this::add);
         bodies.put(Way.DELETE, this::delete);
         bodies.put(Way.EXPIRE, this::expire);
-        return bodies;
     }
 
     /// The keys that a request names, each once.
@@ -149,14 +141,14 @@ final class MergedKeys {
     // ---- Writes ----
 
     /// A write that removes rows of its keys before.
-    interface Change {
+    private interface Change {
         /// @param isCleared true if the rows are removed already
         /// @return the reply; empty if there are more rows to be removed than fit into one write
         Optional<Reply> on(Copy.Cells cells, boolean isCleared);
     }
 
     /// Carries out a write. If there is too much to be removed before, that is done first, in writes of its own.
-    static void write(Request request, List<KeyRows> keys, Clearing.What before, Change change) {
+    private static void write(Request request, List<KeyRows> keys, Clearing.What before, Change change) {
         request.write(cells -> change.on(cells, false), done -> {
             if (done.isPresent()) {
                 request.answer(done.get());
@@ -167,6 +159,14 @@ final class MergedKeys {
                 request.write(cells -> change.on(cells, true).orElseThrow());
             });
         });
+    }
+
+    /// Refreshes some ranges, removes the rows of a key that its deadline hides, and carries out a write.
+    static void writeUnexpired(Request request, KeyRows key, List<Range> ranges, Function<Copy.Cells, Reply> step) {
+        Change change = (cells, isCleared) -> isCleared || Clearing.within(request, cells, key, Clearing.What.EXPIRED)
+                ? Optional.of(step.apply(cells))
+                : Optional.empty();
+        request.refresh(ranges, () -> write(request, List.of(key), Clearing.What.EXPIRED, change));
     }
 
     private static SortedMap<byte[], KeyState> states(Request request, List<KeyRows> keys, Copy.Cells cells) {
@@ -261,14 +261,7 @@ final class MergedKeys {
     /// Adds to a key that has no string, or rows that its deadline hides.
     private void addAnew(Request request, KeyRows key) {
         List<KeyRows> keys = List.of(key);
-        request.refresh(
-                rangesOf(keys),
-                () -> write(request, keys, Clearing.What.EXPIRED, (cells, isCleared) -> {
-                    if (!isCleared && !Clearing.within(request, cells, key, Clearing.What.EXPIRED)) {
-                        return Optional.empty();
-                    }
-                    return Optional.of(add(request, cells, key, states(request, keys, cells)));
-                }));
+        writeUnexpired(request, key, rangesOf(keys), cells -> add(request, cells, key, states(request, keys, cells)));
     }
 
     /// Adds so much to a cell that it shows a number. What others add meanwhile counts, too.

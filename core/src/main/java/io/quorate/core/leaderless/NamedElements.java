@@ -8,7 +8,6 @@ import io.quorate.core.merge.Stamp;
 import io.quorate.core.quorum.Copy;
 import io.quorate.core.store.RowKey;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,12 +16,13 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Commands that name elements of a hash, set or sorted set where values merge by type. Each element has a row of its
 /// own, and these commands read and write the rows of the named ones alone.
-final class NamedElements {
+record NamedElements(Trial trial, Witnesses witnesses) {
     /// More than one, because elements may be removed.
     private static final int FIRST_ROWS = 8;
     /// Most members that are added without a look at other replicas before.
@@ -30,21 +30,11 @@ final class NamedElements {
     /// Most bytes of their names. Replicas that have other members answer with all of them.
     private static final int AT_ONCE_BYTES_MAX = 64 << 10;
 
-    private final Trial trial;
-    private final Witnesses witnesses;
-
-    NamedElements(Trial trial, Witnesses witnesses) {
-        this.trial = trial;
-        this.witnesses = witnesses;
-    }
-
-    Map<Way, LeaderlessCommands.Body> bodies() {
-        Map<Way, LeaderlessCommands.Body> bodies = new EnumMap<>(Way.class);
+    void addTo(Map<Way, LeaderlessCommands.Body> bodies) {
         bodies.put(Way.READ_NAMED, this::read);
         bodies.put(Way.CHANGE_NAMED, this::change);
         bodies.put(Way.ADD_NAMED, this::change);
         bodies.put(Way.INCREMENT_NAMED, this::change);
-        return bodies;
     }
 
     /// The rows that show whether a key has elements of a type.
@@ -284,14 +274,7 @@ final class NamedElements {
             if (witness != null) witnesses.forget(key, type);
             List<Range> ranges = new ArrayList<>(List.of(KeyState.range(key)));
             for (RowKey row : elements.keySet()) ranges.add(Range.of(row));
-            request.refresh(
-                    ranges,
-                    () -> MergedKeys.write(request, List.of(key), Clearing.What.EXPIRED, (cells, isCleared) -> {
-                        if (!isCleared && !Clearing.within(request, cells, key, Clearing.What.EXPIRED)) {
-                            return Optional.empty();
-                        }
-                        return Optional.of(on(cells, false));
-                    }));
+            MergedKeys.writeUnexpired(request, key, ranges, cells -> on(cells, false));
         }
 
         private static boolean isThere(@Nullable Cell cell) {
@@ -307,10 +290,10 @@ final class NamedElements {
             KeyState other = known.isEmpty() && !hasType ? stateWithout(cells) : null;
             Trial.Outcome outcome = trial(request, type, other, known);
             if (outcome.isError()) return outcome.reply();
-            Element.Values values = Element.read(outcome.transaction(), key.key, type);
+            Function<byte[], byte @Nullable []> values = Element.read(outcome.transaction(), key.key, type);
             boolean areCounted = request.way() == Way.INCREMENT_NAMED || request.hasOption("INCR");
             elements.forEach((row, name) -> {
-                byte[] value = values.of(name);
+                byte[] value = values.apply(name);
                 if (value == null) request.at.edits().remove(cells, row);
                 else if (areCounted) MergedKeys.add(request, cells, row, value);
                 else request.at.edits().put(cells, row, value, 0);

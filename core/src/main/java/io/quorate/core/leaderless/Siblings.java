@@ -17,7 +17,6 @@ import io.quorate.core.store.RowKey;
 import io.quorate.core.time.HybridTime;
 import io.quorate.core.wire.MalformedException;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,11 +106,9 @@ final class Siblings implements OneCell {
 
     // ---- Commands ----
 
-    Map<Way, LeaderlessCommands.Body> bodies() {
-        Map<Way, LeaderlessCommands.Body> bodies = new EnumMap<>(Way.class);
+    void addTo(Map<Way, LeaderlessCommands.Body> bodies) {
         bodies.put(Way.SIBLINGS, this::show);
         bodies.put(Way.RESOLVE, this::resolve);
-        return bodies;
     }
 
     /// `SIBLINGS key`.

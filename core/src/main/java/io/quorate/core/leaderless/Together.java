@@ -4,10 +4,8 @@ import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Reply;
 import io.quorate.core.merge.Dotted;
 import io.quorate.core.store.Head;
-import io.quorate.core.store.TooLargeException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -16,21 +14,13 @@ import java.util.TreeMap;
 /// Commands that need whole collections at once, such as `SINTER` and `DUMP`, where values merge by type.
 ///
 /// The collections are read into memory, and the command runs there as on a table with leaders.
-final class Together {
+record Together(Trial trial) {
     /// Memory of an element besides its bytes.
     private static final long ELEMENT_BYTES = 400;
 
-    private final Trial trial;
-
-    Together(Trial trial) {
-        this.trial = trial;
-    }
-
-    Map<Way, LeaderlessCommands.Body> bodies() {
-        Map<Way, LeaderlessCommands.Body> bodies = new EnumMap<>(Way.class);
+    void addTo(Map<Way, LeaderlessCommands.Body> bodies) {
         bodies.put(Way.COMBINE, this::combine);
         bodies.put(Way.DESCRIBE, request -> run(request, List.of()));
-        return bodies;
     }
 
     /// A collection in memory.
@@ -79,7 +69,7 @@ final class Together {
                         bytes[0] += element.bytes() + ELEMENT_BYTES;
                         found.computeIfAbsent(type, _ -> new ArrayList<>()).add(element);
                     });
-                    if (bytes[0] > trial.readBytesMax()) throw TooLargeException.read(trial.readBytesMax());
+                    trial.requireReadable(bytes[0]);
                     return true;
                 },
                 () -> {

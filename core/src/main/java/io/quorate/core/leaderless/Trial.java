@@ -112,9 +112,9 @@ final class Trial {
         return new Transaction(rows, known, now, Rules.ALL);
     }
 
-    /// Most bytes that a command may read.
-    long readBytesMax() {
-        return readBytesMax;
+    /// @throws TooLargeException if so many bytes are more than a command may read
+    void requireReadable(long bytes) {
+        if (bytes > readBytesMax) throw TooLargeException.read(readBytesMax);
     }
 
     /// Milliseconds since 1970; 0 for none.

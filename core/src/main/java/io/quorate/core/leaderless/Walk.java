@@ -2,7 +2,6 @@ package io.quorate.core.leaderless;
 
 import io.quorate.core.merge.Cell;
 import io.quorate.core.merge.Dotted;
-import io.quorate.core.quorum.Found;
 import io.quorate.core.store.RowKey;
 import java.util.Map;
 import java.util.SortedMap;
@@ -20,40 +19,26 @@ final class Walk {
         boolean page(SortedMap<RowKey, Cell> rows);
     }
 
-    private final Request request;
-    private final RowKey to;
-    private final Each each;
-    private final Runnable end;
-
-    private Walk(Request request, RowKey to, Each each, Runnable end) {
-        this.request = request;
-        this.to = to;
-        this.each = each;
-        this.end = end;
-    }
+    private Walk() {}
 
     /// @param to end of the range, not part of it
     /// @param end called once, after the last page
     static void over(Request request, RowKey from, RowKey to, Each each, Runnable end) {
-        new Walk(request, to, each, end).read(from, FIRST_ROWS);
+        read(request, new Range(from, to, FIRST_ROWS), each, end);
     }
 
-    private void read(RowKey from, int rowsMax) {
-        request.read(new Range(from, to, rowsMax), this::take);
-    }
-
-    private void take(Found found) {
-        boolean goesOn = each.page(found.rows()) && found.end().isPresent();
-        if (!goesOn) {
-            end.run();
-            return;
-        }
-        long bytes = 1;
-        for (Map.Entry<RowKey, Cell> row : found.rows().entrySet()) bytes += bytesOf(row.getKey(), row.getValue());
-        long fitting = PAGE_BYTES * (found.rows().size() + 1) / bytes;
-        int rowsMax = (int) Math.max(1, Math.min(ROWS_MAX, fitting));
-        RowKey next = found.end().get();
-        request.at.later(() -> read(next, rowsMax));
+    private static void read(Request request, Range range, Each each, Runnable end) {
+        request.read(range, found -> {
+            boolean goesOn = each.page(found.rows()) && found.end().isPresent();
+            if (!goesOn) {
+                end.run();
+                return;
+            }
+            long bytes = 1;
+            for (Map.Entry<RowKey, Cell> row : found.rows().entrySet()) bytes += bytesOf(row.getKey(), row.getValue());
+            int fitting = Math.clamp(PAGE_BYTES * (found.rows().size() + 1) / bytes, 1, ROWS_MAX);
+            request.at.later(() -> read(request, new Range(found.end().get(), range.to(), fitting), each, end));
+        });
     }
 
     /// Approximate size of a row.

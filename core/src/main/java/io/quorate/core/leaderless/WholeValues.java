@@ -8,28 +8,19 @@ import io.quorate.core.quorum.Copy;
 import io.quorate.core.quorum.Edits;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.RowKey;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Commands on strings that are set as a whole, with one row for each key.
-final class WholeValues {
+record WholeValues(Trial trial, OneCell strings) {
     private static final int KIND = 0;
     private static final byte[] NO_ELEMENT = {};
 
-    private final Trial trial;
-    private final OneCell strings;
-
-    WholeValues(Trial trial, OneCell strings) {
-        this.trial = trial;
-        this.strings = strings;
-    }
-
-    Map<Way, LeaderlessCommands.Body> bodies() {
-        Map<Way, LeaderlessCommands.Body> bodies = new EnumMap<>(Way.class);
+    void addTo(Map<Way, LeaderlessCommands.Body> bodies) {
         bodies.put(Way.READ, this::read);
         bodies.put(Way.READ_DEADLINE, this::read);
         bodies.put(Way.DESCRIBE, this::read);
@@ -37,7 +28,6 @@ final class WholeValues {
         bodies.put(Way.SET, this::set);
         bodies.put(Way.DELETE, this::delete);
         bodies.put(Way.EXPIRE, this::expire);
-        return bodies;
     }
 
     /// The only row of a key.
@@ -52,21 +42,16 @@ final class WholeValues {
         return rows;
     }
 
-    private Trial.Outcome trial(Request request, SortedMap<RowKey, Cell> cells) {
+    private Trial.Outcome trial(Request request, Function<RowKey, @Nullable Cell> cells) {
         long now = request.at.now();
-        return trial.run(request, now, key -> strings.value(key, cells.get(rowOf(key)), now));
-    }
-
-    private Trial.Outcome trial(Request request, Copy.Cells cells) {
-        long now = request.at.now();
-        return trial.run(request, now, key -> strings.value(key, cells.get(rowOf(key)), now));
+        return trial.run(request, now, key -> strings.value(key, cells.apply(rowOf(key)), now));
     }
 
     // ---- Commands ----
 
     private void read(Request request) {
         request.readRows(
-                rowsOf(request), cells -> request.answer(trial(request, cells).reply()));
+                rowsOf(request), cells -> request.answer(trial(request, cells::get).reply()));
     }
 
     /// Answers a question about keys, whatever their values.
@@ -94,7 +79,7 @@ final class WholeValues {
         request.refreshRows(
                 rowsOf(request),
                 () -> request.write(cells -> {
-                    Trial.Outcome known = trial(request, cells);
+                    Trial.Outcome known = trial(request, cells::get);
                     set(request.at.edits(), cells, known.changes());
                     return known.reply();
                 }));
@@ -127,7 +112,7 @@ final class WholeValues {
         request.refreshRows(
                 rowsOf(request),
                 () -> request.write(cells -> {
-                    Trial.Outcome outcome = trial(request, cells);
+                    Trial.Outcome outcome = trial(request, cells::get);
                     for (Trial.Change change : outcome.changes()) {
                         RowKey row = rowOf(change.key());
                         change.head()

@@ -2,9 +2,7 @@ package io.quorate.core.script;
 
 import static io.quorate.core.command.Command.Flag.ALLOW_BUSY;
 import static io.quorate.core.command.Command.Flag.DENYOOM;
-import static io.quorate.core.command.Command.Flag.LOADING;
 import static io.quorate.core.command.Command.Flag.NOSCRIPT;
-import static io.quorate.core.command.Command.Flag.STALE;
 import static io.quorate.core.command.Command.Flag.WRITE;
 
 import io.quorate.core.command.Command;
@@ -12,7 +10,9 @@ import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Glob;
+import io.quorate.core.command.HelpText;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.NamedValues;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -30,9 +30,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /// `FUNCTION`, `FCALL` and `FCALL_RO`.
-public final class FunctionCommands {
+public record FunctionCommands(Surroundings node, Interpreter interpreter, Libraries libraries, ScriptSpread spread) {
     private static final String HELP = """
-        FUNCTION <subcommand> [<arg> [value] [opt] ...]. Subcommands are:
         LOAD [REPLACE] <FUNCTION CODE>
             Create a new library with the given library name and code.
         DELETE <LIBRARY NAME>
@@ -69,25 +68,10 @@ public final class FunctionCommands {
             * APPEND: appends the restored libraries to the existing libraries. On collision, abort.
             * REPLACE: appends the restored libraries to the existing libraries, On collision, replace the old
               libraries with the new libraries (notice that even on this option there is a chance of failure
-              in case of functions name collision with another library).
-        HELP
-            Print this help.\
+              in case of functions name collision with another library).\
         """;
 
     private static final String ONE_PART = "request_policy:all_shards";
-    private static final String ALL_SUCCEEDED = "response_policy:all_succeeded";
-
-    private final Surroundings node;
-    private final Interpreter interpreter;
-    private final Libraries libraries;
-    private final ScriptSpread spread;
-
-    public FunctionCommands(Surroundings node, Interpreter interpreter, Libraries libraries, ScriptSpread spread) {
-        this.node = node;
-        this.interpreter = interpreter;
-        this.libraries = libraries;
-        this.spread = spread;
-    }
 
     public List<Command> commands() {
         return List.of(
@@ -106,6 +90,13 @@ public final class FunctionCommands {
         return ScriptCommands.named("function|" + name, "7.0.0");
     }
 
+    private static Command.Declaration changing(String name) {
+        return named(name)
+                .flags(WRITE, NOSCRIPT)
+                .tips(ONE_PART, "response_policy:all_succeeded")
+                .traits(Trait.AUDITED);
+    }
+
     private Command function() {
         return Command.named("function")
                 .arity(-2)
@@ -113,22 +104,17 @@ public final class FunctionCommands {
                 .since("7.0.0")
                 .complexity("Depends on subcommand.")
                 .summary("A container for function commands.")
-                .subcommand(named("load")
+                .subcommand(changing("load")
                         .arity(-3)
-                        .flags(WRITE, DENYOOM, NOSCRIPT)
-                        .tips(ONE_PART, ALL_SUCCEEDED)
+                        .flags(DENYOOM)
                         .complexity("O(1) (considering compilation time is redundant)")
-                        .traits(Trait.AUDITED)
                         .summary("Creates a library.")
                         .syntax("[REPLACE] function-code")
                         .examples("REPLACE %library")
                         .reach(FunctionCommands::reachOfAdding)
                         .does(this::load))
-                .subcommand(named("delete")
+                .subcommand(changing("delete")
                         .arity(3)
-                        .flags(WRITE, NOSCRIPT)
-                        .tips(ONE_PART, ALL_SUCCEEDED)
-                        .traits(Trait.AUDITED)
                         .summary("Deletes a library and its functions.")
                         .syntax("library-name")
                         .examples("%function")
@@ -137,12 +123,9 @@ public final class FunctionCommands {
                             set.delete(text(execution, 2));
                             return Reply.OK;
                         })))
-                .subcommand(named("flush")
+                .subcommand(changing("flush")
                         .arity(-2)
-                        .flags(WRITE, NOSCRIPT)
-                        .tips(ONE_PART, ALL_SUCCEEDED)
                         .complexity("O(N) where N is the number of functions deleted")
-                        .traits(Trait.AUDITED)
                         .summary("Deletes all libraries and functions.")
                         .syntax("[ASYNC | SYNC]")
                         .examples("", "ASYNC")
@@ -163,12 +146,10 @@ public final class FunctionCommands {
                         .complexity("O(N) where N is the number of functions")
                         .summary("Dumps all libraries into a serialized binary payload.")
                         .does(execution -> read(execution, set -> Reply.bulk(set.dump()))))
-                .subcommand(named("restore")
+                .subcommand(changing("restore")
                         .arity(-3)
-                        .flags(WRITE, DENYOOM, NOSCRIPT)
-                        .tips(ONE_PART, ALL_SUCCEEDED)
+                        .flags(DENYOOM)
                         .complexity("O(N) where N is the number of functions on the payload")
-                        .traits(Trait.AUDITED)
                         .summary("Restores all libraries from a payload.")
                         .syntax("serialized-value [FLUSH | APPEND | REPLACE]")
                         .examples("%library-dump REPLACE")
@@ -190,13 +171,7 @@ public final class FunctionCommands {
                         .traits(Trait.AUDITED)
                         .summary("Terminates a function during execution.")
                         .does(run -> spread.kill(true, run.isAlone())))
-                .subcommand(named("help")
-                        .arity(2)
-                        .flags(LOADING, STALE)
-                        .summary("Returns helpful text about the different subcommands.")
-                        .does(_ -> Reply.array(HELP.lines()
-                                .map(line -> (Reply) new Reply.Simple(line))
-                                .toList())))
+                .subcommand(HelpText.of("FUNCTION", "scripting", HELP, "7.0.0", Command.Category.SCRIPTING))
                 .does(execution -> Reply.error(Errors.unknownSubcommand("function", execution.argument(1))));
     }
 
@@ -313,35 +288,28 @@ public final class FunctionCommands {
     private static Reply describe(Library library, boolean hasCode) {
         List<Reply> functions = new ArrayList<>();
         for (Library.Function function : library.functions().values()) {
-            functions.add(new Reply.Pairs(List.of(
-                    Reply.bulk("name"),
-                    Reply.bulk(function.name()),
-                    Reply.bulk("description"),
-                    function.description().map(Reply::bulk).orElse(Reply.NULL),
-                    Reply.bulk("flags"),
-                    new Reply.Members(function.flags().stream()
-                            .map(flag -> (Reply) new Reply.Simple(flag.word()))
-                            .toList()))));
+            List<Reply> flags = new ArrayList<>();
+            for (Script.Flag flag : function.flags()) flags.add(new Reply.Simple(flag.word()));
+            functions.add(new NamedValues()
+                    .with("name", function.name())
+                    .with("description", function.description().map(Reply::bulk).orElse(Reply.NULL))
+                    .with("flags", new Reply.Members(flags))
+                    .reply());
         }
-        List<Reply> all = new ArrayList<>(List.of(
-                Reply.bulk("library_name"),
-                Reply.bulk(library.name()),
-                Reply.bulk("engine"),
-                Reply.bulk("LUA"),
-                Reply.bulk("functions"),
-                Reply.array(functions)));
-        if (hasCode) all.addAll(List.of(Reply.bulk("library_code"), Reply.bulk(library.source())));
-        return new Reply.Pairs(all);
+        NamedValues all = new NamedValues()
+                .with("library_name", library.name())
+                .with("engine", "LUA")
+                .with("functions", Reply.array(functions));
+        if (hasCode) all.with("library_code", library.source());
+        return all.reply();
     }
 
     private static Reply describe(LongScript.Running script) {
-        return new Reply.Pairs(List.of(
-                Reply.bulk("name"),
-                Reply.bulk(script.name()),
-                Reply.bulk("command"),
-                Reply.array(Arrays.stream(script.request()).map(Reply::bulk).toList()),
-                Reply.bulk("duration_ms"),
-                Reply.integer(script.duration().toMillis())));
+        return new NamedValues()
+                .with("name", script.name())
+                .with("command", Reply.bulks(List.of(script.request())))
+                .with("duration_ms", script.duration().toMillis())
+                .reply();
     }
 
     /// The keys and arguments of the call are left out, unless the user may read all keys.
@@ -363,18 +331,14 @@ public final class FunctionCommands {
 
     private static Reply stats(LibrarySet set, Reply running) {
         if (running instanceof Reply.Error) return running;
-        int count = set.all().size();
-        return new Reply.Pairs(List.of(
-                Reply.bulk("running_script"),
-                running,
-                Reply.bulk("engines"),
-                new Reply.Pairs(List.of(
-                        Reply.bulk("LUA"),
-                        new Reply.Pairs(List.of(
-                                Reply.bulk("libraries_count"),
-                                Reply.integer(count),
-                                Reply.bulk("functions_count"),
-                                Reply.integer(set.functionCount())))))));
+        Reply counts = new NamedValues()
+                .with("libraries_count", set.all().size())
+                .with("functions_count", set.functionCount())
+                .reply();
+        return new NamedValues()
+                .with("running_script", running)
+                .with("engines", new NamedValues().with("LUA", counts).reply())
+                .reply();
     }
 
     // ---- Calls ----

@@ -28,10 +28,7 @@ public record Library(String name, byte[] source, SortedMap<String, Function> fu
 
     /// True for a name that a library or a function may have.
     public static boolean isName(String name) {
-        return !name.isEmpty()
-                && name.chars()
-                        .allMatch(
-                                c -> c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '_');
+        return name.matches("[A-Za-z0-9_]+");
     }
 
     /// The error for any other name.
@@ -86,7 +83,7 @@ public record Library(String name, byte[] source, SortedMap<String, Function> fu
         return text.substring(1, text.length() - 1);
     }
 
-    private static int endOfLine(byte[] source) {
+    static int endOfLine(byte[] source) {
         int end = 0;
         while (end < source.length && source[end] != '\n') end++;
         return end;

@@ -20,31 +20,24 @@ import java.util.Set;
 public record Script(String hash, byte[] source, byte[] code, Optional<Set<Flag>> flags) {
     private static final int HASH_LENGTH = 40;
     private static final long ENTRY_BYTES = 256;
-    private static final byte[] ENGINE = {'#', '!'};
 
     /// A promise or a wish of a script.
     public enum Flag {
-        NO_WRITES("no-writes"),
-        ALLOW_OOM("allow-oom"),
-        ALLOW_STALE("allow-stale"),
-        NO_CLUSTER("no-cluster"),
-        ALLOW_CROSS_SLOT_KEYS("allow-cross-slot-keys");
-
-        private final String word;
-
-        Flag(String word) {
-            this.word = word;
-        }
+        NO_WRITES,
+        ALLOW_OOM,
+        ALLOW_STALE,
+        NO_CLUSTER,
+        ALLOW_CROSS_SLOT_KEYS;
 
         /// The flag as a script writes it.
         public String word() {
-            return word;
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
         /// The flag with a name; empty if there is none.
         public static Optional<Flag> of(String word) {
             return Arrays.stream(values())
-                    .filter(flag -> flag.word.equals(word))
+                    .filter(flag -> flag.word().equals(word))
                     .findAny();
         }
     }
@@ -52,17 +45,13 @@ public record Script(String hash, byte[] source, byte[] code, Optional<Set<Flag>
     /// @throws Refusal if the first line is invalid
     public static Script of(byte[] source) {
         String hash = hash(source);
-        if (!startsWith(source, ENGINE)) return new Script(hash, source, source, Optional.empty());
-        int end = 0;
-        while (end < source.length && source[end] != '\n') end++;
+        boolean hasFirstLine = source.length >= 2 && source[0] == '#' && source[1] == '!';
+        if (!hasFirstLine) return new Script(hash, source, source, Optional.empty());
+        int end = Library.endOfLine(source);
         if (end == source.length) throw new Refusal("ERR Invalid script shebang");
         Set<Flag> flags = flagsOf(new String(source, 0, end, StandardCharsets.UTF_8));
         // The line's end stays, so that the interpreter counts the lines as the author does.
         return new Script(hash, source, Arrays.copyOfRange(source, end, source.length), Optional.of(flags));
-    }
-
-    private static boolean startsWith(byte[] bytes, byte[] start) {
-        return bytes.length >= start.length && Arrays.equals(bytes, 0, start.length, start, 0, start.length);
     }
 
     private static Set<Flag> flagsOf(String line) {

@@ -183,11 +183,8 @@ final class ScriptCalls implements Calls {
     public boolean mayCall(byte[][] arguments) {
         Command named = commands.find(arguments[0]);
         if (named == null) return false;
-        return account.denial(
-                        CommandTable.resolve(named, arguments),
-                        arguments,
-                        node.rights().tables())
-                == null;
+        Command command = CommandTable.resolve(named, arguments);
+        return account.denial(command, arguments, node.rights().tables()) == null;
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.quorate.core.script;
 
 import static io.quorate.core.command.Command.Flag.ALLOW_BUSY;
-import static io.quorate.core.command.Command.Flag.LOADING;
 import static io.quorate.core.command.Command.Flag.MAY_REPLICATE;
 import static io.quorate.core.command.Command.Flag.MOVABLEKEYS;
 import static io.quorate.core.command.Command.Flag.NOSCRIPT;
@@ -14,8 +13,10 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.HelpText;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.request.ScriptSource;
@@ -27,7 +28,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// `EVAL`, `EVALSHA`, their read-only forms, and `SCRIPT`.
-public final class ScriptCommands {
+///
+/// @param spread brings scripts to the other nodes of a cluster
+public record ScriptCommands(Surroundings node, Interpreter interpreter, ScriptCache cache, ScriptSpread spread) {
     private static final String GROUP = "scripting";
     /// First argument of the commands that name a script by its hash.
     private static final String HASH = "sha1";
@@ -36,7 +39,6 @@ public final class ScriptCommands {
     private static final int COUNT = 2;
 
     private static final String HELP = """
-        SCRIPT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:
         DEBUG (YES|SYNC|NO)
             Set the debug mode for subsequent scripts executed.
         EXISTS <sha1> [<sha1> ...]
@@ -50,23 +52,8 @@ public final class ScriptCommands {
         KILL
             Kill the currently executing Lua script.
         LOAD <script>
-            Load a script into the scripts cache without executing it.
-        HELP
-            Print this help.\
+            Load a script into the scripts cache without executing it.\
         """;
-
-    private final Surroundings node;
-    private final Interpreter interpreter;
-    private final ScriptCache cache;
-    private final ScriptSpread spread;
-
-    /// @param spread brings scripts to the other nodes of a cluster
-    public ScriptCommands(Surroundings node, Interpreter interpreter, ScriptCache cache, ScriptSpread spread) {
-        this.node = node;
-        this.spread = spread;
-        this.interpreter = interpreter;
-        this.cache = cache;
-    }
 
     public List<Command> commands() {
         return List.of(
@@ -145,13 +132,7 @@ public final class ScriptCommands {
                         .syntax("<YES | SYNC | NO>")
                         .examples("NO")
                         .does(ScriptCommands::debug))
-                .subcommand(named("script|help", "5.0.0")
-                        .arity(2)
-                        .flags(LOADING, STALE)
-                        .summary("Returns helpful text about the different subcommands.")
-                        .does(_ -> Reply.array(HELP.lines()
-                                .map(line -> (Reply) new Reply.Simple(line))
-                                .toList())))
+                .subcommand(HelpText.of("SCRIPT", GROUP, HELP, Command.Category.SCRIPTING))
                 .subcommand(named("script|flush", "2.6.0")
                         .arity(-2)
                         .flags(NOSCRIPT)
@@ -242,12 +223,7 @@ public final class ScriptCommands {
 
     /// @param notANumber the error if the number of keys is none
     static int keyCount(Execution execution, String notANumber) {
-        long count;
-        try {
-            count = execution.integer(COUNT);
-        } catch (Refusal none) {
-            throw new Refusal(notANumber);
-        }
+        long count = Numbers.integer(execution.argument(COUNT), notANumber);
         if (count > execution.count() - COUNT - 1) {
             throw new Refusal("ERR Number of keys can't be greater than number of args");
         }

@@ -9,16 +9,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Tells which requests run a script that promises not to write: those with the flag `no-writes`.
-public final class ScriptPromises {
-    private final ScriptCache cache;
-    private final Supplier<Libraries> libraries;
-
-    /// @param libraries the libraries of this node
-    public ScriptPromises(ScriptCache cache, Supplier<Libraries> libraries) {
-        this.cache = cache;
-        this.libraries = libraries;
-    }
-
+///
+/// @param libraries the libraries of this node
+public record ScriptPromises(ScriptCache cache, Supplier<Libraries> libraries) {
     /// True if a request runs a script without writes, or one that is refused because it is invalid or unknown.
     ///
     /// @param arguments the name first, as many as the command needs

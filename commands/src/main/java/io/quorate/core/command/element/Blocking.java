@@ -71,11 +71,7 @@ public final class Blocking {
     ///
     /// @throws Refusal if it is not a number, or negative
     public static long millis(Execution execution, int place) {
-        byte[] argument = execution.argument(place);
-        if (!Numbers.isInteger(argument, 0, argument.length)) {
-            throw new Refusal("ERR timeout is not an integer or out of range");
-        }
-        long millis = Numbers.integer(argument, 0, argument.length);
+        long millis = Numbers.integer(execution.argument(place), "ERR timeout is not an integer or out of range");
         if (millis < 0) throw new Refusal("ERR timeout is negative");
         return inRange(execution, millis);
     }

@@ -13,10 +13,7 @@ public record CountedKeys(Execution execution, int end) {
     /// @param place index of the number
     /// @param tooMany the error if the number is larger than that of the remaining arguments
     public static CountedKeys at(Execution execution, int place, String tooMany) {
-        byte[] argument = execution.argument(place);
-        boolean isNumber = Numbers.isInteger(argument, 0, argument.length);
-        if (!isNumber || execution.integer(place) < 1) throw new Refusal("ERR numkeys should be greater than 0");
-        long count = execution.integer(place);
+        long count = Numbers.atLeast(1, execution.argument(place), "ERR numkeys should be greater than 0");
         if (count > execution.count() - place - 1) throw new Refusal(tooMany);
         return new CountedKeys(execution, place + 1 + (int) count);
     }
@@ -26,10 +23,7 @@ public record CountedKeys(Execution execution, int end) {
         long limit = 0;
         for (int place = end; place < execution.count(); place += 2) {
             if (!execution.says(place, "LIMIT") || place + 1 == execution.count()) throw new Refusal(Errors.SYNTAX);
-            byte[] argument = execution.argument(place + 1);
-            boolean isLimit = Numbers.isInteger(argument, 0, argument.length) && argument[0] != '-';
-            if (!isLimit) throw new Refusal("ERR LIMIT can't be negative");
-            limit = execution.integer(place + 1);
+            limit = Numbers.atLeast(0, execution.argument(place + 1), "ERR LIMIT can't be negative");
         }
         return limit;
     }
@@ -38,10 +32,8 @@ public record CountedKeys(Execution execution, int end) {
     public long count(int place) {
         if (place == execution.count()) return 1;
         if (!execution.says(place, "COUNT") || place + 1 == execution.count()) throw new Refusal(Errors.SYNTAX);
-        byte[] argument = execution.argument(place + 1);
-        boolean isNumber = Numbers.isInteger(argument, 0, argument.length);
-        if (!isNumber || execution.integer(place + 1) < 1) throw new Refusal("ERR count should be greater than 0");
+        long count = Numbers.atLeast(1, execution.argument(place + 1), "ERR count should be greater than 0");
         if (place + 2 < execution.count()) throw new Refusal(Errors.SYNTAX);
-        return execution.integer(place + 1);
+        return count;
     }
 }

@@ -7,9 +7,10 @@ import io.quorate.core.command.Glob;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.store.Head;
+import io.quorate.core.store.Key;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ToIntFunction;
 
 /// `HSCAN`, `SSCAN` and `ZSCAN`: the elements of one collection in portions. The server keeps nothing between calls.
 ///
@@ -22,6 +23,7 @@ public final class ElementCursor {
     private final long place;
     private int count = COUNT_DEFAULT;
     private Glob glob = Glob.ALL;
+    private boolean hasValues;
 
     private ElementCursor(long place) {
         this.place = place;
@@ -36,26 +38,23 @@ public final class ElementCursor {
 
     /// Parses the options after the cursor.
     ///
-    /// @param other parses an option of the command's own; returns how many arguments it takes, 0 if the option is
-    ///     unknown
-    public ElementCursor withOptions(Execution execution, int from, ToIntFunction<Integer> other) {
-        for (int at = from; at < execution.count(); ) {
-            boolean hasValue = at + 1 < execution.count();
-            if (hasValue && execution.says(at, "COUNT")) {
-                long wanted = execution.integer(at + 1);
+    /// @param type of the collection, such as [Head#SET]
+    public void readOptions(Execution execution, int type) {
+        hasValues = type != Head.SET;
+        for (int at = 3; at < execution.count(); at++) {
+            boolean isLast = at + 1 == execution.count();
+            if (!isLast && execution.says(at, "COUNT")) {
+                long wanted = execution.integer(++at);
                 if (wanted < 1) throw new Refusal(Errors.SYNTAX);
                 count = (int) Math.min(wanted, COUNT_MAX);
-                at += 2;
-            } else if (hasValue && execution.says(at, "MATCH")) {
-                glob = new Glob(execution.argument(at + 1));
-                at += 2;
+            } else if (!isLast && execution.says(at, "MATCH")) {
+                glob = new Glob(execution.argument(++at));
+            } else if (type == Head.HASH && execution.says(at, "NOVALUES")) {
+                hasValues = false;
             } else {
-                int taken = other.applyAsInt(at);
-                if (taken == 0) throw new Refusal(Errors.unknownScanOption(execution.argument(at)));
-                at += taken;
+                throw new Refusal(Errors.unknownScanOption(execution.argument(at)));
             }
         }
-        return this;
     }
 
     /// The reply if there is no such key.
@@ -73,21 +72,32 @@ public final class ElementCursor {
         return count;
     }
 
+    /// True if each name in the reply is followed by its value or its score.
+    public boolean hasValues() {
+        return hasValues;
+    }
+
     /// True if the client asks for an element of this name.
     public boolean matches(byte[] name) {
         return glob.isAll() || glob.matches(name, 0, name.length);
     }
 
-    /// The next matching members of a hash or a set.
+    /// Carries out `HSCAN` or `SSCAN`.
     ///
-    /// @param withValues whether each member is followed by its value
-    public Reply over(Members members, boolean withValues) {
-        Members.Portion portion = members.from(place, count);
+    /// @param type [Head#HASH] or [Head#SET]
+    public static Reply scan(Execution execution, int type) {
+        ElementCursor cursor = at(execution, 2);
+        Key key = execution.key(1);
+        Head head = execution.read(key, type);
+        if (head == null) return nothing();
+        cursor.readOptions(execution, type);
+        var members = new Members(execution.transaction(), key, type, head);
+        Members.Portion portion = members.from(cursor.place, cursor.count);
         List<Reply> found = new ArrayList<>();
         for (Members.Member member : portion.members()) {
-            if (!matches(member.name())) continue;
+            if (!cursor.matches(member.name())) continue;
             found.add(Reply.bulk(member.name()));
-            if (withValues) found.add(Reply.bulk(member.value()));
+            if (cursor.hasValues) found.add(Reply.bulk(member.value()));
         }
         return reply(portion.next(), found);
     }

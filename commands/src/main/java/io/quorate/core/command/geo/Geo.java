@@ -19,6 +19,7 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Numbers;
+import io.quorate.core.command.OptionWords;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.geo.GeoSearch.From;
@@ -35,7 +36,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleFunction;
-import org.jspecify.annotations.Nullable;
 
 /// Positions on the earth as members of sorted sets: the score is the number of a small cell of the map.
 public final class Geo {
@@ -47,8 +47,7 @@ public final class Geo {
     /// Most decimals of a coordinate: a double has no more that differ here.
     private static final int COORDINATE_DECIMALS = 17;
     private static final int DISTANCE_DECIMALS = 4;
-    /// Place of the first option of `GEOADD`.
-    private static final int OPTIONS = 2;
+    private static final OptionWords ADD_OPTIONS = OptionWords.leading(2, List.of("NX", "XX"), List.of("CH"));
 
     private Geo() {}
 
@@ -76,35 +75,30 @@ public final class Geo {
                         .examples("%geo %longitude %latitude %member", "%geo NX CH %longitude %latitude %value")
                         .announces(Events.ifWritten(KeyEvents.Type.SORTED_SET, "zadd"))
                         .does(Geo::add),
-                named("geodist")
+                ofMembers("geodist")
                         .arity(-4)
-                        .flags(READONLY)
-                        .keys(KeyRange.one(1, RO, ACCESS))
-                        .since("3.2.0")
                         .summary("Returns the distance between two members.")
                         .syntax("key member1 member2 [M | KM | FT | MI]")
                         .examples("%geo %member %member KM")
                         .does(Geo::distance),
-                named("geohash")
+                ofMembers("geohash")
                         .arity(-2)
-                        .flags(READONLY)
-                        .keys(KeyRange.one(1, RO, ACCESS))
-                        .since("3.2.0")
                         .complexity("O(1) for each member")
                         .summary("Returns the positions of members as geohashes.")
                         .syntax("key [member [member ...]]")
                         .examples("%geo %member %member")
                         .does(run -> each(run, Reply.NULL, score -> Reply.bulk(GeoCell.text(score)))),
-                named("geopos")
+                ofMembers("geopos")
                         .arity(-2)
-                        .flags(READONLY)
-                        .keys(KeyRange.one(1, RO, ACCESS))
-                        .since("3.2.0")
                         .complexity("O(1) for each member")
                         .summary("Returns the positions of members as longitude and latitude.")
                         .syntax("key [member [member ...]]")
                         .examples("%geo %member %member")
                         .does(run -> each(run, Reply.NULL_ARRAY, score -> position(GeoCell.point(score)))));
+    }
+
+    private static Command.Declaration ofMembers(String name) {
+        return named(name).flags(READONLY).keys(KeyRange.one(1, RO, ACCESS)).since("3.2.0");
     }
 
     private static List<Command> searches(CommandLimits limits) {
@@ -162,8 +156,8 @@ public final class Geo {
         return older(name, from)
                 .flags(WRITE, DENYOOM, MOVABLEKEYS)
                 .keys(KeyRange.one(1, RO, ACCESS))
-                .keys(KeyRange.found(new KeyRange.Search.Keyword("STORE", from.end(), 0), "", OW, UPDATE))
-                .keys(KeyRange.found(new KeyRange.Search.Keyword("STOREDIST", from.end(), 0), "", OW, UPDATE))
+                .keys(KeyRange.found(new KeyRange.Search.Keyword("STORE", from.end, 0), "", OW, UPDATE))
+                .keys(KeyRange.found(new KeyRange.Search.Keyword("STOREDIST", from.end, 0), "", OW, UPDATE))
                 .announces(Events.of(run -> run.announceStored(KeyEvents.Type.SORTED_SET, "georadiusstore")))
                 .since("3.2.0");
     }
@@ -180,19 +174,19 @@ public final class Geo {
                 ? "`GEOSEARCH` with the `BYRADIUS` and `FROMMEMBER` arguments"
                 : "`GEOSEARCH` with the `BYRADIUS` argument";
         return named(name)
-                .arity(-from.end())
+                .arity(-from.end)
                 .complexity(SEARCH_COST)
                 .deprecated("6.2.0", instead)
-                .summary("Returns the members in a circle around a " + from.word() + ".");
+                .summary("Returns the members in a circle around a " + from.word + ".");
     }
 
     // ---- Members ----
 
     /// `GEOADD` is a `ZADD` with scores made of positions.
     private static Reply add(Execution execution) {
-        int from = OPTIONS;
-        while (from < execution.count() && isOption(execution, from)) from++;
-        boolean isBoth = says(execution, from, "NX") && says(execution, from, "XX");
+        byte[][] arguments = execution.arguments();
+        int from = ADD_OPTIONS.end(arguments);
+        boolean isBoth = ADD_OPTIONS.has(arguments, "NX") && ADD_OPTIONS.has(arguments, "XX");
         if ((execution.count() - from) % 3 != 0 || isBoth) throw new Refusal(Errors.SYNTAX);
         List<byte[]> scored = new ArrayList<>();
         scored.add("ZADD".getBytes(StandardCharsets.US_ASCII));
@@ -206,15 +200,6 @@ public final class Geo {
         Reply reply = new ScoreUpdate(adding).carryOut();
         execution.effect(adding::takeEffect);
         return reply;
-    }
-
-    private static boolean isOption(Execution execution, int place) {
-        return execution.says(place, "NX") || execution.says(place, "XX") || execution.says(place, "CH");
-    }
-
-    private static boolean says(Execution execution, int end, String option) {
-        for (int place = OPTIONS; place < end; place++) if (execution.says(place, option)) return true;
-        return false;
     }
 
     private static Reply distance(Execution execution) {
@@ -274,11 +259,5 @@ public final class Geo {
     private static Reply coordinate(double degrees) {
         BigDecimal rounded = new BigDecimal(degrees).setScale(COORDINATE_DECIMALS, RoundingMode.HALF_EVEN);
         return new Reply.Decimal(rounded.stripTrailingZeros().toPlainString());
-    }
-
-    /// The position of a member; null if there is no such member.
-    static @Nullable GeoPoint pointOf(Ranking ranking, byte[] member) {
-        Double score = ranking.score(member);
-        return score == null ? null : GeoCell.point(score);
     }
 }

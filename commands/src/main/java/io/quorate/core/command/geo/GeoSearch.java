@@ -35,21 +35,14 @@ final class GeoSearch {
         /// By a member, which the radius follows.
         MEMBER(5, "member");
 
-        private final int end;
-        private final String word;
+        /// Place of the first option, if the sorted set is the first argument.
+        final int end;
+
+        final String word;
 
         From(int end, String word) {
             this.end = end;
             this.word = word;
-        }
-
-        /// Place of the first option, if the sorted set is the first argument.
-        int end() {
-            return end;
-        }
-
-        String word() {
-            return word;
         }
     }
 
@@ -138,7 +131,7 @@ final class GeoSearch {
     ///
     /// @return place of the first option
     private int readFixed() {
-        int end = body.from().end() + body.source() - 1;
+        int end = body.from().end + body.source() - 1;
         switch (body.from()) {
             case OPTIONS -> {}
             case POSITION -> {
@@ -155,9 +148,9 @@ final class GeoSearch {
     }
 
     private GeoPoint member(Ranking of, int place) {
-        GeoPoint point = Geo.pointOf(of, execution.argument(place));
-        if (point == null) throw new Refusal("ERR could not decode requested zset member");
-        return point;
+        Double score = of.score(execution.argument(place));
+        if (score == null) throw new Refusal("ERR could not decode requested zset member");
+        return GeoCell.point(score);
     }
 
     /// @return place of the next option

@@ -18,7 +18,6 @@ import io.quorate.core.command.expiry.Deadlines;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -42,8 +41,7 @@ public final class FieldAccess {
                 named("hgetex")
                         .arity(-5)
                         .flags(WRITE, FAST)
-                        .keys(new KeyRange(
-                                1, 1, 1, EnumSet.of(RW, ACCESS, UPDATE), "RW and UPDATE because it changes the TTL"))
+                        .keys(KeyRange.one(1, RW, ACCESS, UPDATE).noting("RW and UPDATE because it changes the TTL"))
                         .summary("Returns the values of fields of a hash, and changes their expiry times.")
                         .syntax("key [" + TIMES + " | PERSIST] FIELDS numfields field [field ...]")
                         .examples("%hash EX %seconds FIELDS 1 %member", "%hash PERSIST FIELDS 1 %member")

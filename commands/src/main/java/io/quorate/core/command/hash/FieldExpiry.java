@@ -115,11 +115,7 @@ public final class FieldExpiry {
         if (!execution.says(place, "FIELDS")) {
             throw new Refusal("ERR Mandatory argument FIELDS is missing or not at the right position");
         }
-        byte[] count = execution.argument(place + 1);
-        if (!Numbers.isInteger(count, 0, count.length) || execution.integer(place + 1) < 1) {
-            throw new Refusal(wrongCount);
-        }
-        if (execution.integer(place + 1) != execution.count() - place - 2) {
+        if (Numbers.atLeast(1, execution.argument(place + 1), wrongCount) != execution.count() - place - 2) {
             throw new Refusal("ERR The `numfields` parameter must match the number of arguments");
         }
         return Arrays.asList(execution.arguments()).subList(place + 2, execution.count());

@@ -45,7 +45,12 @@ public final class HashType extends ValueType {
 
     @Override
     public List<List<Command>> commands(CommandLimits limits, Encodings encodings) {
-        return List.of(Hashes.commands(), FieldAccess.commands());
+        return List.of(
+                Hashes.writing(),
+                Hashes.readingFields(),
+                Hashes.readingAll(),
+                FieldExpiry.commands(),
+                FieldAccess.commands());
     }
 
     @Override

@@ -32,6 +32,7 @@ import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Hashes: fields with values under one key.
@@ -39,15 +40,6 @@ public final class Hashes {
     private static final String SIZE = "O(N) where N is the size of the hash";
 
     private Hashes() {}
-
-    public static List<Command> commands() {
-        List<Command> all = new ArrayList<>();
-        all.addAll(writing());
-        all.addAll(readingFields());
-        all.addAll(readingAll());
-        all.addAll(FieldExpiry.commands());
-        return all;
-    }
 
     static Command.Declaration named(String name) {
         return Command.named(name)
@@ -57,32 +49,18 @@ public final class Hashes {
                 .collection(Head.HASH);
     }
 
-    private static List<Command> writing() {
+    static List<Command> writing() {
         return List.of(
-                named("hset")
-                        .arity(-4)
-                        .flags(WRITE, DENYOOM, FAST)
-                        .keys(KeyRange.one(1, RW, UPDATE))
-                        .complexity("O(N) where N is the number of fields being set")
+                setting("hset")
                         .summary("Sets fields of a hash and returns how many of them are new.")
-                        .syntax("key field value [field value ...]")
                         .examples("%hash %member %number", "%hash %member %number %value %number")
                         .announces(Events.ifWritten(KeyEvents.Type.HASH, "hset"))
-                        .leaderless(Way.CHANGE_NAMED)
-                        .elements(ElementNames.from(2, 2))
                         .does(run -> Reply.integer(set(run, "hset"))),
-                named("hmset")
-                        .arity(-4)
-                        .flags(WRITE, DENYOOM, FAST)
-                        .keys(KeyRange.one(1, RW, UPDATE))
+                setting("hmset")
                         .deprecated("4.0.0", "`HSET` with multiple field-value pairs")
-                        .complexity("O(N) where N is the number of fields being set")
                         .summary("Sets fields of a hash.")
-                        .syntax("key field value [field value ...]")
                         .examples("%hash %member %number %value %number")
                         .announces(Events.ifResult(KeyEvents.Type.HASH, "hset"))
-                        .leaderless(Way.CHANGE_NAMED)
-                        .elements(ElementNames.from(2, 2))
                         .does(run -> {
                             set(run, "hmset");
                             return Reply.OK;
@@ -97,29 +75,13 @@ public final class Hashes {
                         .announces(Events.ifResult(KeyEvents.Type.HASH, "hset"))
                         .needsLeader(Reason.NEWEST)
                         .does(Hashes::setIfAbsent),
-                named("hincrby")
-                        .arity(4)
-                        .flags(WRITE, DENYOOM, FAST)
-                        .keys(KeyRange.one(1, RW, ACCESS, UPDATE))
+                incrementing("hincrby")
                         .summary("Increments a number in a field; a field that does not exist counts as 0.")
-                        .syntax("key field increment")
-                        .examples("%hash %member %count")
-                        .announces(Events.ifWritten(KeyEvents.Type.HASH, "hincrby"))
-                        .leaderless(Way.INCREMENT_NAMED)
-                        .elements(ElementNames.one(2))
                         .does(Hashes::add),
-                named("hincrbyfloat")
-                        .arity(4)
-                        .flags(WRITE, DENYOOM, FAST)
-                        .keys(KeyRange.one(1, RW, ACCESS, UPDATE))
+                incrementing("hincrbyfloat")
                         .since("2.6.0")
                         .summary("Increments a floating point number in a field; a field that does not exist counts as"
                                 + " 0.")
-                        .syntax("key field increment")
-                        .examples("%hash %member %count")
-                        .announces(Events.ifWritten(KeyEvents.Type.HASH, "hincrbyfloat"))
-                        .leaderless(Way.INCREMENT_NAMED)
-                        .elements(ElementNames.one(2))
                         .does(Hashes::addFloat),
                 named("hdel")
                         .arity(-3)
@@ -135,17 +97,34 @@ public final class Hashes {
                         .does(Hashes::delete));
     }
 
-    private static List<Command> readingFields() {
+    private static Command.Declaration setting(String name) {
+        return named(name)
+                .arity(-4)
+                .flags(WRITE, DENYOOM, FAST)
+                .keys(KeyRange.one(1, RW, UPDATE))
+                .complexity("O(N) where N is the number of fields being set")
+                .syntax("key field value [field value ...]")
+                .leaderless(Way.CHANGE_NAMED)
+                .elements(ElementNames.from(2, 2));
+    }
+
+    private static Command.Declaration incrementing(String name) {
+        return named(name)
+                .arity(4)
+                .flags(WRITE, DENYOOM, FAST)
+                .keys(KeyRange.one(1, RW, ACCESS, UPDATE))
+                .syntax("key field increment")
+                .examples("%hash %member %count")
+                .announces(Events.ifWritten(KeyEvents.Type.HASH, name))
+                .leaderless(Way.INCREMENT_NAMED)
+                .elements(ElementNames.one(2));
+    }
+
+    static List<Command> readingFields() {
         return List.of(
-                named("hget")
-                        .arity(3)
-                        .flags(READONLY, FAST)
+                ofField("hget")
                         .keys(KeyRange.one(1, RO, ACCESS))
                         .summary("Returns the value of a field.")
-                        .syntax("key field")
-                        .examples("%hash %member")
-                        .leaderless(Way.READ_NAMED)
-                        .elements(ElementNames.one(2))
                         .does(run -> valueOf(read(run).get(run.argument(2)))),
                 named("hmget")
                         .arity(-3)
@@ -158,29 +137,17 @@ public final class Hashes {
                         .leaderless(Way.READ_NAMED)
                         .elements(ElementNames.from(2, 1))
                         .does(Hashes::getSeveral),
-                named("hstrlen")
-                        .arity(3)
-                        .flags(READONLY, FAST)
+                ofField("hstrlen")
                         .keys(KeyRange.one(1, RO))
                         .since("3.2.0")
                         .summary("Returns the length of a field's value, in bytes.")
-                        .syntax("key field")
-                        .examples("%hash %member")
-                        .leaderless(Way.READ_NAMED)
-                        .elements(ElementNames.one(2))
                         .does(run -> {
                             byte[] value = read(run).get(run.argument(2));
                             return Reply.integer(value == null ? 0 : value.length);
                         }),
-                named("hexists")
-                        .arity(3)
-                        .flags(READONLY, FAST)
+                ofField("hexists")
                         .keys(KeyRange.one(1, RO))
                         .summary("Returns whether a hash has a field: 1 or 0.")
-                        .syntax("key field")
-                        .examples("%hash %member")
-                        .leaderless(Way.READ_NAMED)
-                        .elements(ElementNames.one(2))
                         .does(run -> Reply.integer(read(run).has(run.argument(2)) ? 1 : 0)),
                 named("hlen")
                         .arity(2)
@@ -193,18 +160,25 @@ public final class Hashes {
                         .does(run -> Reply.integer(read(run).count())));
     }
 
-    private static List<Command> readingAll() {
+    private static Command.Declaration ofField(String name) {
+        return named(name)
+                .arity(3)
+                .flags(READONLY, FAST)
+                .syntax("key field")
+                .examples("%hash %member")
+                .leaderless(Way.READ_NAMED)
+                .elements(ElementNames.one(2));
+    }
+
+    static List<Command> readingAll() {
         return List.of(
                 all("hkeys", "Returns the fields of a hash.")
-                        .examples("%hash")
                         .leaderless(Way.LIST_FIELDS)
-                        .does(run -> listed(run, (member, names) -> names.add(member.name()))),
+                        .does(run -> listed(read(run).all(), Members.Member::name)),
                 all("hvals", "Returns the values of a hash.")
-                        .examples("%hash")
                         .leaderless(Way.LIST_VALUES)
-                        .does(run -> listed(run, (member, values) -> values.add(member.value()))),
+                        .does(run -> listed(read(run).all(), Members.Member::value)),
                 all("hgetall", "Returns the fields of a hash with their values.")
-                        .examples("%hash")
                         .leaderless(Way.LIST_PAIRS)
                         .does(run -> new Reply.Pairs(flat(read(run).all()))),
                 named("hrandfield")
@@ -232,7 +206,7 @@ public final class Hashes {
                         .syntax("key cursor [MATCH pattern] [COUNT count] [NOVALUES]")
                         .examples("%hash 0 COUNT 100")
                         .leaderless(Way.SCAN)
-                        .does(Hashes::scan));
+                        .does(run -> ElementCursor.scan(run, Head.HASH)));
     }
 
     private static Command.Declaration all(String name, String summary) {
@@ -243,7 +217,8 @@ public final class Hashes {
                 .tips("nondeterministic_output_order")
                 .complexity(SIZE)
                 .summary(summary)
-                .syntax("key");
+                .syntax("key")
+                .examples("%hash");
     }
 
     // ---- Writing ----
@@ -279,14 +254,8 @@ public final class Hashes {
         long increment = execution.integer(3);
         Members members = toWrite(execution);
         byte[] former = members.get(execution.argument(2));
-        if (former != null && !Numbers.isInteger(former, 0, former.length)) {
-            throw new Refusal("ERR hash value is not an integer");
-        }
-        long before = former == null ? 0 : Numbers.integer(former, 0, former.length);
-        long value = before + increment;
-        if (((before ^ value) & (increment ^ value)) < 0) {
-            throw new Refusal("ERR increment or decrement would overflow");
-        }
+        long before = former == null ? 0 : Numbers.integer(former, "ERR hash value is not an integer");
+        long value = Numbers.sum(before, increment);
         members.putInTime(execution.argument(2), Numbers.bytes(value));
         members.save();
         return Reply.integer(value);
@@ -341,14 +310,8 @@ public final class Hashes {
         return Reply.array(values);
     }
 
-    private interface Part {
-        void add(Members.Member member, List<byte[]> to);
-    }
-
-    private static Reply listed(Execution execution, Part part) {
-        List<byte[]> parts = new ArrayList<>();
-        for (Members.Member member : read(execution).all()) part.add(member, parts);
-        return Reply.bulks(parts);
+    private static Reply listed(List<Members.Member> members, Function<Members.Member, byte[]> part) {
+        return Reply.bulks(members.stream().map(part).toList());
     }
 
     private static List<Reply> flat(List<Members.Member> members) {
@@ -369,23 +332,6 @@ public final class Hashes {
         boolean withValues = execution.count() == 4 && execution.says(3, "WITHVALUES");
         if (execution.count() > 4 || execution.count() == 4 && !withValues) throw new Refusal(Errors.SYNTAX);
         List<Members.Member> picked = PickedMembers.of(execution, read(execution), count);
-        if (withValues) return new Reply.Couples(flat(picked));
-        List<byte[]> names = new ArrayList<>(picked.size());
-        for (Members.Member member : picked) names.add(member.name());
-        return Reply.bulks(names);
-    }
-
-    private static Reply scan(Execution execution) {
-        ElementCursor cursor = ElementCursor.at(execution, 2);
-        Key key = execution.key(1);
-        Head head = execution.read(key, Head.HASH);
-        if (head == null) return ElementCursor.nothing();
-        boolean[] hasNoValues = new boolean[1];
-        cursor.withOptions(execution, 3, place -> {
-            if (!execution.says(place, "NOVALUES")) return 0;
-            hasNoValues[0] = true;
-            return 1;
-        });
-        return cursor.over(new Members(execution.transaction(), key, Head.HASH, head), !hasNoValues[0]);
+        return withValues ? new Reply.Couples(flat(picked)) : listed(picked, Members.Member::name);
     }
 }

@@ -2,13 +2,12 @@ package io.quorate.core.command.key;
 
 import io.quorate.core.collection.Members;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.Gathering;
 import io.quorate.core.command.KeyPattern;
 import io.quorate.core.command.Reply;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
-import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.RowKey;
-import io.quorate.core.store.Scan;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -47,20 +46,7 @@ final class FormedKeys {
 
     /// The value for each element; null if the key does not exist or has another type.
     List<byte @Nullable []> values(KeyPattern pattern) {
-        List<byte @Nullable []> values = new ArrayList<>(elements.size());
-        List<RowKey> rows = new ArrayList<>();
-        List<Scan> scans = new ArrayList<>();
-        for (byte[] element : elements) {
-            try {
-                values.add(value(pattern, element));
-            } catch (NotResidentException missing) {
-                if (missing.isElsewhere()) throw missing;
-                rows.addAll(missing.rows());
-                scans.addAll(missing.scans());
-            }
-        }
-        if (values.size() < elements.size()) throw new NotResidentException(rows, scans);
-        return values;
+        return Gathering.<byte[], byte @Nullable []>each(elements, element -> value(pattern, element));
     }
 
     private byte @Nullable [] value(KeyPattern pattern, byte[] element) {

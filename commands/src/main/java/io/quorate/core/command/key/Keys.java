@@ -34,72 +34,34 @@ import io.quorate.core.store.Key;
 import io.quorate.core.store.Transaction;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /// Single keys of any type: deleted, renamed, copied, inspected.
 public final class Keys {
-    private static final String[] POLICY_SUM = {"request_policy:multi_shard", "response_policy:agg_sum"};
-
-    private static final String RENAME_COST =
-            "O(1); O(N) where N is the number of elements if the keys have different slots";
-
     private Keys() {}
 
     public static List<Command> commands(CommandLimits limits, ValueTypes types) {
         return List.of(
-                named("del")
-                        .arity(-2)
-                        .flags(WRITE)
-                        .keys(KeyRange.all(RM, DELETE))
-                        .tips(POLICY_SUM)
-                        .apart(KeysApart::deleted)
-                        .complexity("O(N) where N is the number of keys")
-                        .leaderless(Way.DELETE)
+                deleting("del")
                         .summary("Deletes keys and returns how many existed.")
-                        .syntax("key [key ...]")
                         .examples("%key", "%key %key")
-                        .does(run -> count(
-                                run, (execution, key) -> execution.transaction().remove(key))),
-                named("unlink")
-                        .arity(-2)
-                        .flags(WRITE, FAST)
-                        .keys(KeyRange.all(RM, DELETE))
-                        .tips(POLICY_SUM)
-                        .apart(KeysApart::deleted)
+                        .does(run -> count(run, run.transaction()::remove)),
+                deleting("unlink")
+                        .flags(FAST)
                         .since("4.0.0")
-                        .complexity("O(N) where N is the number of keys")
-                        .leaderless(Way.DELETE)
                         .summary("Does what `DEL` does: space is reclaimed in the background either way.")
-                        .syntax("key [key ...]")
                         .examples("%key %key")
-                        .does(run -> count(
-                                run, (execution, key) -> execution.transaction().remove(key))),
-                named("exists")
-                        .arity(-2)
-                        .flags(READONLY, FAST)
-                        .keys(KeyRange.all(RO))
-                        .tips(POLICY_SUM)
-                        .apart(KeysApart::counted)
-                        .complexity("O(N) where N is the number of keys")
-                        .leaderless(Way.LOOK)
+                        .does(run -> count(run, run.transaction()::remove)),
+                looking("exists")
                         .traits(Trait.LOOKS_ONLY)
                         .summary("Returns how many of the keys exist; a key that is named twice counts twice.")
-                        .syntax("key [key ...]")
                         .examples("%key", "%key %key")
-                        .does(run -> count(run, (execution, key) -> execution.readPrefix(key) != null)),
-                named("touch")
-                        .arity(-2)
-                        .flags(READONLY, FAST)
-                        .keys(KeyRange.all(RO))
-                        .tips(POLICY_SUM)
-                        .apart(KeysApart::counted)
+                        .does(run -> count(run, key -> run.readPrefix(key) != null)),
+                looking("touch")
                         .since("3.2.1")
-                        .complexity("O(N) where N is the number of keys")
-                        .leaderless(Way.LOOK)
                         .summary("Does what `EXISTS` does: access times are not kept.")
-                        .syntax("key [key ...]")
                         .examples("%key %key")
-                        .does(run -> count(run, (execution, key) -> execution.readPrefix(key) != null)),
+                        .does(run -> count(run, key -> run.readPrefix(key) != null)),
                 named("type")
                         .arity(2)
                         .flags(READONLY, FAST)
@@ -110,29 +72,12 @@ public final class Keys {
                         .syntax("key")
                         .examples("%key")
                         .does(types),
-                named("rename")
-                        .arity(3)
-                        .flags(WRITE)
-                        .keys(KeyRange.one(1, RW, ACCESS, DELETE))
-                        .keys(KeyRange.one(2, OW, UPDATE))
-                        .announces(TransferEvents.RENAME)
-                        .needsLeader(Reason.SEVERAL)
+                renaming("rename", UPDATE)
                         .summary("Renames a key, which keeps its TTL; replaces any value of the new key.")
-                        .syntax("key newkey")
-                        .complexity(RENAME_COST)
-                        .examples("%key %key")
                         .does(new Renaming(limits, types, true)),
-                named("renamenx")
-                        .arity(3)
-                        .flags(WRITE, FAST)
-                        .keys(KeyRange.one(1, RW, ACCESS, DELETE))
-                        .keys(KeyRange.one(2, OW, INSERT))
-                        .announces(TransferEvents.RENAME)
-                        .needsLeader(Reason.SEVERAL)
+                renaming("renamenx", INSERT)
+                        .flags(FAST)
                         .summary("Renames a key, which keeps its TTL, if the new key does not exist.")
-                        .syntax("key newkey")
-                        .complexity(RENAME_COST)
-                        .examples("%key %key")
                         .does(new Renaming(limits, types, false)),
                 named("copy")
                         .arity(-3)
@@ -165,12 +110,48 @@ public final class Keys {
         return Command.named(name).group("generic").categories(Command.Category.KEYSPACE);
     }
 
+    /// A command that returns for how many of its keys something holds.
+    private static Command.Declaration counting(String name) {
+        return named(name)
+                .arity(-2)
+                .tips("request_policy:multi_shard", "response_policy:agg_sum")
+                .complexity("O(N) where N is the number of keys")
+                .syntax("key [key ...]");
+    }
+
+    private static Command.Declaration deleting(String name) {
+        return counting(name)
+                .flags(WRITE)
+                .keys(KeyRange.all(RM, DELETE))
+                .apart(KeysApart::deleted)
+                .leaderless(Way.DELETE);
+    }
+
+    private static Command.Declaration looking(String name) {
+        return counting(name)
+                .flags(READONLY, FAST)
+                .keys(KeyRange.all(RO))
+                .apart(KeysApart::counted)
+                .leaderless(Way.LOOK);
+    }
+
+    private static Command.Declaration renaming(String name, KeyRange.Use useOfNewKey) {
+        return named(name)
+                .arity(3)
+                .flags(WRITE)
+                .keys(KeyRange.one(1, RW, ACCESS, DELETE))
+                .keys(KeyRange.one(2, OW, useOfNewKey))
+                .announces(TransferEvents.RENAME)
+                .needsLeader(Reason.SEVERAL)
+                .syntax("key newkey")
+                .complexity("O(1); O(N) where N is the number of elements if the keys have different slots")
+                .examples("%key %key");
+    }
+
     /// Counts the keys for which a condition holds, each as often as it is named.
-    private static Reply count(Execution execution, BiPredicate<Execution, Key> what) {
+    private static Reply count(Execution execution, Predicate<Key> what) {
         long count = 0;
-        for (int place = 1; place < execution.count(); place++) {
-            if (what.test(execution, execution.key(place))) count++;
-        }
+        for (int place = 1; place < execution.count(); place++) if (what.test(execution.key(place))) count++;
         return Reply.integer(count);
     }
 

@@ -1,14 +1,13 @@
 package io.quorate.core.command.key;
 
-import static io.quorate.core.command.Command.Flag.LOADING;
 import static io.quorate.core.command.Command.Flag.READONLY;
-import static io.quorate.core.command.Command.Flag.STALE;
 
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Command.Trait;
 import io.quorate.core.command.Encodings;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.HelpText;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Leaderless.Way;
@@ -16,23 +15,20 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.command.ValueType;
 import io.quorate.core.command.ValueTypes;
 import io.quorate.core.store.Head;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.function.BiFunction;
 
 /// `OBJECT`: the internal encoding of a value.
 public final class ObjectCommand {
-    private static final List<String> HELP = List.of(
-            "OBJECT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
-            "ENCODING <key>",
-            "    The encoding that Redis would use for the value.",
-            "FREQ <key>",
-            "    Refused: access frequencies are not tracked.",
-            "IDLETIME <key>",
-            "    The seconds since the key was last read or written.",
-            "REFCOUNT <key>",
-            "    1: values are not shared.",
-            "HELP",
-            "    Print this help.");
+    private static final String HELP = """
+        ENCODING <key>
+            The encoding that Redis would use for the value.
+        FREQ <key>
+            Refused: access frequencies are not tracked.
+        IDLETIME <key>
+            The seconds since the key was last read or written.
+        REFCOUNT <key>
+            1: values are not shared.\
+        """;
 
     private ObjectCommand() {}
 
@@ -55,19 +51,8 @@ public final class ObjectCommand {
                 .subcommand(asking("refcount", "2.2.3", "Returns 1: values are not shared.")
                         .leaderless(Way.DESCRIBE)
                         .does(about((_, _) -> Reply.ONE)))
-                .subcommand(Command.named("object|help")
-                        .arity(2)
-                        .flags(LOADING, STALE)
-                        .categories(Command.Category.KEYSPACE)
-                        .group("generic")
-                        .since("6.2.0")
-                        .summary("Returns helpful text about the different subcommands.")
-                        .does(run -> help()))
+                .subcommand(HelpText.of("OBJECT", "generic", HELP, "6.2.0", Command.Category.KEYSPACE))
                 .does(run -> Reply.error(Errors.unknownSubcommand("object", run.argument(1))));
-    }
-
-    private interface Answer {
-        Reply about(Execution execution, Head head);
     }
 
     private static Command.Declaration asking(String name, String since, String summary) {
@@ -85,10 +70,10 @@ public final class ObjectCommand {
                 .traits(Trait.LOOKS_ONLY);
     }
 
-    private static Command.Body about(Answer answer) {
+    private static Command.Body about(BiFunction<Execution, Head, Reply> answer) {
         return run -> {
             Head head = run.readHead(run.key(2));
-            return head == null ? Reply.NULL : answer.about(run, head);
+            return head == null ? Reply.NULL : answer.apply(run, head);
         };
     }
 
@@ -104,11 +89,5 @@ public final class ObjectCommand {
 
     private static Reply idleTime(Execution execution) {
         return Reply.integer(execution.transaction().keyUses().idleSeconds(execution.key(2)));
-    }
-
-    private static Reply help() {
-        List<Reply> lines = new ArrayList<>(HELP.size());
-        for (String line : HELP) lines.add(new Reply.Simple(line));
-        return Reply.array(lines);
     }
 }

@@ -11,20 +11,19 @@ import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Databases;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
-import io.quorate.core.command.Glob;
+import io.quorate.core.command.Gathering;
 import io.quorate.core.command.Leaderless.Reason;
+import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.ValueTypes;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
-import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Scan;
 import io.quorate.core.store.Transaction;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,23 +32,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A row's key names its database, so the rows have to be written again. Counts, watches, blocked clients and caches
 /// follow as after any other write. The number of rows is bounded, because other clients wait meanwhile.
-public final class DatabaseSwap implements Command.Body {
+public record DatabaseSwap(CommandLimits limits, ValueTypes types) implements Command.Body {
     /// Most keys and elements of large collections in both databases.
     static final int ROWS_MAX = 10_000;
-
-    private static final byte[] ANY = "*".getBytes(StandardCharsets.US_ASCII);
 
     /// A value on its way to the other database.
     private record Copy(
             Key source, Key destination, @Nullable Head head) {}
-
-    private final CommandLimits limits;
-    private final ValueTypes types;
-
-    private DatabaseSwap(CommandLimits limits, ValueTypes types) {
-        this.limits = limits;
-        this.types = types;
-    }
 
     public static Command command(CommandLimits limits, ValueTypes types) {
         return Command.named("swapdb")
@@ -83,13 +72,9 @@ public final class DatabaseSwap implements Command.Body {
     }
 
     private static long index(Execution execution, int place, String error) {
-        try {
-            long number = execution.integer(place);
-            if (number == (int) number) return number;
-        } catch (Refusal _) {
-            // Refused below.
-        }
-        throw new Refusal(error);
+        long number = Numbers.integer(execution.argument(place), error);
+        if (number != (int) number) throw new Refusal(error);
+        return number;
     }
 
     private void swap(Transaction transaction, int one, int other) {
@@ -105,8 +90,7 @@ public final class DatabaseSwap implements Command.Body {
     private static List<Key> keysOf(Transaction transaction, int database) {
         RowKey first = Key.headsFrom(database, 0);
         RowKey end = Key.headsFrom(database, Key.PLACES);
-        Page page =
-                transaction.scan(new Scan(first, end, ROWS_MAX, new HeadFilter(new Glob(ANY), HeadFilter.ANY_TYPE)));
+        Page page = transaction.scan(new Scan(first, end, ROWS_MAX, HeadFilter.ALL));
         if (page.next().isPresent()) throw tooLarge();
         return page.rows().stream().map(row -> Key.ofHead(row.key())).toList();
     }
@@ -115,22 +99,11 @@ public final class DatabaseSwap implements Command.Body {
     ///
     /// @param sum of the numbers of both databases
     private List<Copy> copies(Transaction transaction, List<Key> keys, int sum) {
-        List<Copy> copies = new ArrayList<>(keys.size());
-        List<RowKey> rows = new ArrayList<>();
-        List<Scan> scans = new ArrayList<>();
-        for (Key key : keys) {
+        return Gathering.each(keys, key -> {
             Key destination = Key.of(sum - key.database(), key.bytes());
-            try {
-                Head head = transaction.head(key); // null if it has expired
-                copies.add(
-                        new Copy(key, destination, head == null ? null : copied(transaction, key, head, destination)));
-            } catch (NotResidentException missing) {
-                rows.addAll(missing.rows());
-                scans.addAll(missing.scans());
-            }
-        }
-        if (copies.size() < keys.size()) throw new NotResidentException(rows, scans);
-        return copies;
+            Head head = transaction.head(key); // null if it has expired
+            return new Copy(key, destination, head == null ? null : copied(transaction, key, head, destination));
+        });
     }
 
     private @Nullable Head copied(Transaction transaction, Key source, Head head, Key destination) {

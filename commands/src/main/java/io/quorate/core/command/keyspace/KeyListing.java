@@ -198,18 +198,7 @@ final class KeyListing implements Continuation {
 
         @Override
         public Iterator<Reply> iterator() {
-            Iterator<RowKey> heads = found.keySet().iterator();
-            return new Iterator<>() {
-                @Override
-                public boolean hasNext() {
-                    return heads.hasNext();
-                }
-
-                @Override
-                public Reply next() {
-                    return LivingKeys.key(heads.next());
-                }
-            };
+            return found.keySet().stream().map(LivingKeys::key).iterator();
         }
 
         /// Takes time proportional to the index.

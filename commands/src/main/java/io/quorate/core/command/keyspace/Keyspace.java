@@ -112,12 +112,7 @@ public final class Keyspace {
 
     private static Reply keys(Execution execution, CommandLimits limits) {
         var listing = new KeyListing(execution.database(), new Glob(execution.argument(1)), limits);
-        return isInPieces(execution) ? listing.run(execution) : listing.runWhole(execution);
-    }
-
-    /// True if a search may take many turns: it is a request of its own, in one partition.
-    static boolean isInPieces(Execution execution) {
-        return execution.isAlone() && !execution.transaction().spansPartitions();
+        return execution.mayContinue() ? listing.run(execution) : listing.runWhole(execution);
     }
 
     /// A scan of the heads of a database's keys from one place to another.

@@ -53,7 +53,7 @@ final class RandomKey implements Continuation {
         var rest = new RandomKey(execution.database(), place, choice, limits);
         List<Page.Row> living = LivingKeys.of(transaction, rest.few(transaction));
         if (!living.isEmpty()) return oneOf(living, choice);
-        return Keyspace.isInPieces(execution) ? new Reply.Continued(rest) : rest.runWhole(execution);
+        return execution.mayContinue() ? new Reply.Continued(rest) : rest.runWhole(execution);
     }
 
     /// The next rows from the start on; after the last row it continues at the first.

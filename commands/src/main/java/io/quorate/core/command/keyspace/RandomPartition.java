@@ -5,7 +5,6 @@ import io.quorate.core.command.Layout;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.scatter.HalfWay;
 import io.quorate.core.command.scatter.ScanPart;
-import io.quorate.core.command.scatter.Sums;
 import io.quorate.core.store.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +65,7 @@ final class RandomPartition implements Course {
                     .toList());
         }
         if (counts.isEmpty()) {
-            for (Reply reply : replies) counts.add(Sums.valueOf(reply));
+            for (Reply reply : replies) counts.add(((Reply.Int) reply).value());
             return choose();
         }
         return look(ScanPart.of(replies.getFirst()));

@@ -1,18 +1,11 @@
 package io.quorate.core.command.list;
 
 import static io.quorate.core.command.Command.Flag.BLOCKING;
-import static io.quorate.core.command.Command.Flag.DENYOOM;
-import static io.quorate.core.command.Command.Flag.WRITE;
-import static io.quorate.core.command.KeyRange.Use.ACCESS;
-import static io.quorate.core.command.KeyRange.Use.DELETE;
-import static io.quorate.core.command.KeyRange.Use.INSERT;
-import static io.quorate.core.command.KeyRange.Use.RW;
 
 import io.quorate.core.collection.Sequence;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
-import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.Blocking;
 import io.quorate.core.command.element.BlockingPops;
@@ -41,7 +34,8 @@ final class BlockingListPops {
                         .examples("%list %list %timeout")
                         .announces(Events.ifPopped(KeyEvents.Type.LIST, "rpop"))
                         .does(run -> popList(run, false)),
-                move("blmove", 6)
+                Lists.moving("blmove", 6)
+                        .flags(BLOCKING)
                         .since("6.2.0")
                         .summary("Removes an element from one end of a list, adds it to one end of another list, and"
                                 + " returns it; waits for an element if there is none.")
@@ -53,7 +47,8 @@ final class BlockingListPops {
                             boolean toFront = Lists.isLeft(run, 4);
                             return move(run, fromFront, toFront, Blocking.seconds(run, 5));
                         }),
-                move("brpoplpush", 4)
+                Lists.moving("brpoplpush", 4)
+                        .flags(BLOCKING)
                         .since("2.2.0")
                         .deprecated("6.2.0", "`BLMOVE` with the `RIGHT` and `LEFT` arguments")
                         .summary("Removes the last element of a list, adds it to the front of another list, and returns"
@@ -73,14 +68,6 @@ final class BlockingListPops {
                             long millis = Blocking.seconds(run, 1);
                             return BlockingPops.orWait(run, Lists.popFirst(run, 2), Head.LIST, millis);
                         }));
-    }
-
-    private static Command.Declaration move(String name, int arity) {
-        return Lists.named(name)
-                .arity(arity)
-                .flags(WRITE, DENYOOM, BLOCKING)
-                .keys(KeyRange.one(1, RW, ACCESS, DELETE))
-                .keys(KeyRange.one(2, RW, INSERT));
     }
 
     private static Reply popList(Execution execution, boolean isFront) {

@@ -182,9 +182,9 @@ public final class ListSearch {
                             + " ... or use negative to start from the end of the list");
                 }
             } else if (execution.says(place, "COUNT")) {
-                count = notNegative(execution, place + 1, "COUNT");
+                count = Numbers.atLeast(0, execution.argument(place + 1), "ERR COUNT can't be negative");
             } else if (execution.says(place, "MAXLEN")) {
-                lookedMax = notNegative(execution, place + 1, "MAXLEN");
+                lookedMax = Numbers.atLeast(0, execution.argument(place + 1), "ERR MAXLEN can't be negative");
             } else {
                 throw new Refusal(Errors.SYNTAX);
             }
@@ -199,12 +199,5 @@ public final class ListSearch {
         List<Reply> answered = found.stream().skip(skipped).map(Reply::integer).toList();
         if (!isOne) return Reply.array(answered);
         return answered.isEmpty() ? Reply.NULL : answered.getFirst();
-    }
-
-    private static long notNegative(Execution execution, int place, String option) {
-        byte[] argument = execution.argument(place);
-        boolean isCount = Numbers.isInteger(argument, 0, argument.length) && argument[0] != '-';
-        if (!isCount) throw new Refusal("ERR " + option + " can't be negative");
-        return execution.integer(place);
     }
 }

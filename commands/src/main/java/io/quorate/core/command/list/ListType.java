@@ -38,7 +38,12 @@ public final class ListType extends ValueType {
 
     @Override
     public List<List<Command>> commands(CommandLimits limits, Encodings encodings) {
-        return List.of(Lists.commands(limits), ListSearch.commands(limits));
+        return List.of(
+                Lists.pushing(),
+                Lists.popping(),
+                Lists.byIndex(limits),
+                BlockingListPops.commands(),
+                ListSearch.commands(limits));
     }
 
     @Override

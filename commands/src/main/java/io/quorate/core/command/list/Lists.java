@@ -39,15 +39,6 @@ import java.util.List;
 public final class Lists {
     private Lists() {}
 
-    public static List<Command> commands(CommandLimits limits) {
-        List<Command> all = new ArrayList<>();
-        all.addAll(pushing());
-        all.addAll(popping());
-        all.addAll(byIndex(limits));
-        all.addAll(BlockingListPops.commands());
-        return all;
-    }
-
     static Command.Declaration named(String name) {
         return Command.named(name)
                 .group("list")
@@ -55,7 +46,7 @@ public final class Lists {
                 .needsLeader(Reason.ORDER);
     }
 
-    private static List<Command> pushing() {
+    static List<Command> pushing() {
         return List.of(
                 push("lpush", "1.0.0", "Adds elements to the front of a list, each before the previous one.")
                         .examples("%list %value")
@@ -86,21 +77,11 @@ public final class Lists {
                 .syntax("key element [element ...]");
     }
 
-    private static List<Command> popping() {
+    static List<Command> popping() {
         return List.of(
-                pop("lpop", "Removes elements from the front of a list and returns them.")
-                        .examples("%list", "%list %count")
-                        .announces(Events.ifResult(KeyEvents.Type.LIST, "lpop"))
-                        .does(run -> pop(run, true, "lpop")),
-                pop("rpop", "Removes elements from the end of a list and returns them.")
-                        .examples("%list", "%list %count")
-                        .announces(Events.ifResult(KeyEvents.Type.LIST, "rpop"))
-                        .does(run -> pop(run, false, "rpop")),
-                named("lmove")
-                        .arity(5)
-                        .flags(WRITE, DENYOOM)
-                        .keys(KeyRange.one(1, RW, ACCESS, DELETE))
-                        .keys(KeyRange.one(2, RW, INSERT))
+                pop("lpop", true, "Removes elements from the front of a list and returns them."),
+                pop("rpop", false, "Removes elements from the end of a list and returns them."),
+                moving("lmove", 5)
                         .since("6.2.0")
                         .summary("Removes an element from one end of a list, adds it to one end of another list, and"
                                 + " returns it.")
@@ -120,11 +101,7 @@ public final class Lists {
                         .examples("2 %list %list RIGHT COUNT %count")
                         .announces(Events.of(Lists::announcePopFirst))
                         .does(run -> popFirst(run, 1)),
-                named("rpoplpush")
-                        .arity(3)
-                        .flags(WRITE, DENYOOM)
-                        .keys(KeyRange.one(1, RW, ACCESS, DELETE))
-                        .keys(KeyRange.one(2, RW, INSERT))
+                moving("rpoplpush", 3)
                         .since("1.2.0")
                         .deprecated("6.2.0", "`LMOVE` with the `RIGHT` and `LEFT` arguments")
                         .summary("Removes the last element of a list, adds it to the front of another list, and returns"
@@ -135,17 +112,28 @@ public final class Lists {
                         .does(run -> move(run, false, true)));
     }
 
-    private static Command.Declaration pop(String name, String summary) {
+    private static Command pop(String name, boolean isFront, String summary) {
         return named(name)
                 .arity(-2)
                 .flags(WRITE, FAST)
                 .keys(KeyRange.one(1, RW, ACCESS, DELETE))
                 .complexity("O(N) where N is the number of elements returned")
                 .summary(summary)
-                .syntax("key [count]");
+                .syntax("key [count]")
+                .examples("%list", "%list %count")
+                .announces(Events.ifResult(KeyEvents.Type.LIST, name))
+                .does(run -> pop(run, isFront, name));
     }
 
-    private static List<Command> byIndex(CommandLimits limits) {
+    static Command.Declaration moving(String name, int arity) {
+        return named(name)
+                .arity(arity)
+                .flags(WRITE, DENYOOM)
+                .keys(KeyRange.one(1, RW, ACCESS, DELETE))
+                .keys(KeyRange.one(2, RW, INSERT));
+    }
+
+    static List<Command> byIndex(CommandLimits limits) {
         return List.of(
                 named("llen")
                         .arity(2)

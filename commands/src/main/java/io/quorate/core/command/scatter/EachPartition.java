@@ -7,25 +7,15 @@ import io.quorate.core.command.Reply;
 import java.util.List;
 
 /// A command over all keys, in which each partition handles its own.
-public final class EachPartition implements Course {
-    private final byte[][] arguments;
-    private final List<Layout.Area> areas;
-    private final boolean isWrite;
-
-    private EachPartition(byte[][] arguments, Layout layout, boolean isWrite) {
-        this.arguments = arguments;
-        this.areas = layout.areas();
-        this.isWrite = isWrite;
-    }
-
+public record EachPartition(byte[][] arguments, List<Layout.Area> areas, boolean isWrite) implements Course {
     /// A command whose replies are numbers, which are added up.
     public static Course counted(byte[][] arguments, Layout layout, long seed) {
-        return new EachPartition(arguments, layout, false);
+        return new EachPartition(arguments, layout.areas(), false);
     }
 
     /// A command that writes and replies `OK`.
     public static Course written(byte[][] arguments, Layout layout, long seed) {
-        return new EachPartition(arguments, layout, true);
+        return new EachPartition(arguments, layout.areas(), true);
     }
 
     @Override
@@ -41,10 +31,17 @@ public final class EachPartition implements Course {
                     .toList());
         }
         List<Reply> errors = HalfWay.firstError(replies);
-        if (errors.isEmpty()) return new Step.Answer(isWrite ? Reply.OK : Sums.of(replies));
+        if (errors.isEmpty()) return new Step.Answer(isWrite ? Reply.OK : sum(replies));
         if (!isWrite) return new Step.Answer(errors.getFirst());
         List<List<String>> names =
                 areas.stream().map(area -> List.of(area.name())).toList();
         return new Step.Answer(HalfWay.of(Errors.quoted(arguments[0]), names, replies));
+    }
+
+    /// @param replies numbers only
+    static Reply sum(List<Reply> replies) {
+        long sum = 0;
+        for (Reply reply : replies) sum += ((Reply.Int) reply).value();
+        return Reply.integer(sum);
     }
 }

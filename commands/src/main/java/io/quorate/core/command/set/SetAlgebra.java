@@ -40,24 +40,9 @@ public final class SetAlgebra {
 
     public static List<Command> commands(CommandLimits limits) {
         return List.of(
-                answering(
-                        limits,
-                        "sinter",
-                        COST_COMMON,
-                        "Returns the members that are in all sets.",
-                        Operation.INTERSECTION),
-                answering(
-                        limits,
-                        "sunion",
-                        COST_ALL,
-                        "Returns the members that are in any of the sets.",
-                        Operation.UNION),
-                answering(
-                        limits,
-                        "sdiff",
-                        COST_ALL,
-                        "Returns the members that are in the first set and in no other.",
-                        Operation.DIFFERENCE),
+                answering(limits, "sinter", Operation.INTERSECTION),
+                answering(limits, "sunion", Operation.UNION),
+                answering(limits, "sdiff", Operation.DIFFERENCE),
                 Sets.named("sintercard")
                         .arity(-3)
                         .flags(READONLY, MOVABLEKEYS)
@@ -69,36 +54,27 @@ public final class SetAlgebra {
                         .examples("2 %set %set", "2 %set %set LIMIT %count")
                         .leaderless(Way.COMBINE)
                         .does(run -> countCommon(run, limits)),
-                storing(
-                        limits,
-                        "sinterstore",
-                        COST_COMMON,
-                        "Stores the members that are in all sets as a new set, and returns their number.",
-                        Operation.INTERSECTION),
-                storing(
-                        limits,
-                        "sunionstore",
-                        COST_ALL,
-                        "Stores the members that are in any of the sets as a new set, and returns their number.",
-                        Operation.UNION),
-                storing(
-                        limits,
-                        "sdiffstore",
-                        COST_ALL,
-                        "Stores the members that are in the first set and in no other as a new set, and returns their"
-                                + " number.",
-                        Operation.DIFFERENCE));
+                storing(limits, "sinterstore", Operation.INTERSECTION),
+                storing(limits, "sunionstore", Operation.UNION),
+                storing(limits, "sdiffstore", Operation.DIFFERENCE));
     }
 
-    private static Command answering(
-            CommandLimits limits, String name, String complexity, String summary, Operation operation) {
+    private static String what(Operation operation) {
+        return switch (operation) {
+            case UNION -> "members that are in any of the sets";
+            case INTERSECTION -> "members that are in all sets";
+            case DIFFERENCE -> "members that are in the first set and in no other";
+        };
+    }
+
+    private static Command answering(CommandLimits limits, String name, Operation operation) {
         return Sets.named(name)
                 .arity(-2)
                 .flags(READONLY)
                 .keys(KeyRange.all(RO, ACCESS))
                 .tips("nondeterministic_output_order")
-                .complexity(complexity)
-                .summary(summary)
+                .complexity(operation == Operation.INTERSECTION ? COST_COMMON : COST_ALL)
+                .summary("Returns the " + what(operation) + ".")
                 .syntax("key [key ...]")
                 .examples("%set %set")
                 .leaderless(Way.COMBINE)
@@ -126,15 +102,14 @@ public final class SetAlgebra {
         return isByValue ? members.stream().sorted(IntegerOrder::compare) : members.stream();
     }
 
-    private static Command storing(
-            CommandLimits limits, String name, String complexity, String summary, Operation operation) {
+    private static Command storing(CommandLimits limits, String name, Operation operation) {
         return Sets.named(name)
                 .arity(-3)
                 .flags(WRITE, DENYOOM)
                 .keys(KeyRange.one(1, OW, UPDATE))
                 .keys(KeyRange.allFrom(2, RO, ACCESS))
-                .complexity(complexity)
-                .summary(summary)
+                .complexity(operation == Operation.INTERSECTION ? COST_COMMON : COST_ALL)
+                .summary("Stores the " + what(operation) + " as a new set, and returns their number.")
                 .syntax("destination key [key ...]")
                 .examples("%set %set %set")
                 .announces(Events.ifStored(KeyEvents.Type.SET, name, 1))

@@ -28,7 +28,7 @@ public final class SetType extends ValueType {
 
     @Override
     public List<List<Command>> commands(CommandLimits limits, Encodings encodings) {
-        return List.of(Sets.commands(), SetAlgebra.commands(limits));
+        return List.of(Sets.writing(), Sets.reading(), SetAlgebra.commands(limits));
     }
 
     @Override

@@ -52,18 +52,11 @@ public final class Sets {
 
     private Sets() {}
 
-    public static List<Command> commands() {
-        List<Command> all = new ArrayList<>();
-        all.addAll(writing());
-        all.addAll(reading());
-        return all;
-    }
-
     static Command.Declaration named(String name) {
         return Command.named(name).group("set").categories(Command.Category.SET).collection(Head.SET);
     }
 
-    private static List<Command> writing() {
+    static List<Command> writing() {
         return List.of(
                 named("sadd")
                         .arity(-3)
@@ -114,7 +107,7 @@ public final class Sets {
                         .does(Sets::pop));
     }
 
-    private static List<Command> reading() {
+    static List<Command> reading() {
         return List.of(
                 named("sismember")
                         .arity(3)
@@ -181,7 +174,7 @@ public final class Sets {
                         .syntax("key cursor [MATCH pattern] [COUNT count]")
                         .examples("%set 0 COUNT 100")
                         .leaderless(Way.SCAN)
-                        .does(Sets::scan));
+                        .does(run -> ElementCursor.scan(run, Head.SET)));
     }
 
     // ---- Writing ----
@@ -297,15 +290,6 @@ public final class Sets {
         }
         long count = execution.integer(2);
         return Reply.bulks(names(PickedMembers.of(execution, read(execution, 1), count)));
-    }
-
-    private static Reply scan(Execution execution) {
-        ElementCursor cursor = ElementCursor.at(execution, 2);
-        Key key = execution.key(1);
-        Head head = execution.read(key, Head.SET);
-        if (head == null) return ElementCursor.nothing();
-        cursor.withOptions(execution, 3, _ -> 0);
-        return cursor.over(new Members(execution.transaction(), key, Head.SET, head), false);
     }
 
     public static List<byte[]> names(List<Members.Member> members) {

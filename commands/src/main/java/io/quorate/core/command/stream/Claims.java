@@ -57,9 +57,7 @@ public final class Claims {
 
     /// An argument as a number, with an error of its own.
     private static long number(Execution execution, int place, String name) {
-        byte[] text = execution.argument(place);
-        if (Numbers.isInteger(text, 0, text.length)) return Numbers.integer(text, 0, text.length);
-        throw new Refusal("ERR Invalid " + name);
+        return Numbers.integer(execution.argument(place), "ERR Invalid " + name);
     }
 
     // ---- XCLAIM ----

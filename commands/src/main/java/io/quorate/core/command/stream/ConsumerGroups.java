@@ -2,9 +2,7 @@ package io.quorate.core.command.stream;
 
 import static io.quorate.core.command.Command.Flag.DENYOOM;
 import static io.quorate.core.command.Command.Flag.FAST;
-import static io.quorate.core.command.Command.Flag.LOADING;
 import static io.quorate.core.command.Command.Flag.READONLY;
-import static io.quorate.core.command.Command.Flag.STALE;
 import static io.quorate.core.command.Command.Flag.WRITE;
 import static io.quorate.core.command.KeyRange.Use.ACCESS;
 import static io.quorate.core.command.KeyRange.Use.DELETE;
@@ -22,6 +20,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.HelpText;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
@@ -39,24 +38,22 @@ public final class ConsumerGroups {
             "ERR The XGROUP subcommand requires the key to exist. Note that for CREATE"
                     + " you may want to use the MKSTREAM option to create an empty stream automatically.";
 
-    private static final List<String> HELP = List.of(
-            "XGROUP <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
-            "CREATE <key> <groupname> <id|$> [option]",
-            "    Create a new consumer group. Options are:",
-            "    * MKSTREAM",
-            "      Create the empty stream if it does not exist.",
-            "    * ENTRIESREAD entries_read",
-            "      Set the group's entries_read counter (internal use).",
-            "CREATECONSUMER <key> <groupname> <consumer>",
-            "    Create a new consumer in the specified group.",
-            "DELCONSUMER <key> <groupname> <consumer>",
-            "    Remove the specified consumer.",
-            "DESTROY <key> <groupname>",
-            "    Remove the specified group.",
-            "SETID <key> <groupname> <id|$> [ENTRIESREAD entries_read]",
-            "    Set the current group ID and entries_read counter.",
-            "HELP",
-            "    Print this help.");
+    private static final String HELP = """
+        CREATE <key> <groupname> <id|$> [option]
+            Create a new consumer group. Options are:
+            * MKSTREAM
+              Create the empty stream if it does not exist.
+            * ENTRIESREAD entries_read
+              Set the group's entries_read counter (internal use).
+        CREATECONSUMER <key> <groupname> <consumer>
+            Create a new consumer in the specified group.
+        DELCONSUMER <key> <groupname> <consumer>
+            Remove the specified consumer.
+        DESTROY <key> <groupname>
+            Remove the specified group.
+        SETID <key> <groupname> <id|$> [ENTRIESREAD entries_read]
+            Set the current group ID and entries_read counter.\
+        """;
 
     /// Pending entries that are read together when most of them may not match.
     private static final int PORTION = 1_000;
@@ -134,11 +131,7 @@ public final class ConsumerGroups {
                         .syntax("key group consumer")
                         .examples("%stream %group %consumer")
                         .does(ConsumerGroups::deleteConsumer))
-                .subcommand(Streams.withoutKeys("xgroup|help")
-                        .arity(2)
-                        .flags(LOADING, STALE)
-                        .summary("Returns helpful text about the different subcommands.")
-                        .does(_ -> lines(HELP)))
+                .subcommand(HelpText.of("XGROUP", "stream", HELP, Command.Category.STREAM))
                 .does(run -> Reply.error(Errors.unknownSubcommand("xgroup", run.argument(1))));
     }
 
@@ -147,12 +140,6 @@ public final class ConsumerGroups {
             // The reply to DELCONSUMER is the number of entries that were pending, which may be 0.
             if (run.hasWritten()) run.announce(KeyEvents.Type.STREAM, "xgroup-" + name, 2);
         }));
-    }
-
-    static Reply lines(List<String> text) {
-        List<Reply> lines = new ArrayList<>(text.size());
-        for (String line : text) lines.add(new Reply.Simple(line));
-        return Reply.array(lines);
     }
 
     // ---- XGROUP ----
@@ -278,10 +265,7 @@ public final class ConsumerGroups {
         List<StreamId> ids = StreamIds.parseAll(execution, 3);
         group.require(ids);
         long before = group.pendingCount();
-        for (StreamId id : ids) {
-            PendingEntry pending = group.pending(id);
-            if (pending != null) group.remove(pending);
-        }
+        ids.forEach(group::release);
         group.save();
         return Reply.integer(before - group.pendingCount());
     }

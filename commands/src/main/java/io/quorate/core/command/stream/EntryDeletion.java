@@ -7,7 +7,6 @@ import static io.quorate.core.command.KeyRange.Use.RW;
 import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
 import io.quorate.core.collection.ConsumerGroup;
-import io.quorate.core.collection.PendingEntry;
 import io.quorate.core.collection.StreamEntries;
 import io.quorate.core.collection.StreamId;
 import io.quorate.core.command.Command;
@@ -73,9 +72,7 @@ public final class EntryDeletion {
                 continue;
             }
             if (!execution.says(at, "IDS") || at + 1 == execution.count()) throw new Refusal(Errors.SYNTAX);
-            byte[] number = execution.argument(at + 1);
-            count = Numbers.isInteger(number, 0, number.length) ? execution.integer(at + 1) : 0;
-            if (count < 1) throw new Refusal("ERR Number of IDs must be a positive integer");
+            count = Numbers.atLeast(1, execution.argument(at + 1), "ERR Number of IDs must be a positive integer");
             from = at + 2;
             if (count > execution.count() - from)
                 throw new Refusal("ERR The `numids` parameter must match the number of arguments");
@@ -106,12 +103,12 @@ public final class EntryDeletion {
         long before = stream.count();
         List<Reply> results = new ArrayList<>(ids.size());
         for (StreamId id : ids) {
-            if (own != null && !release(own, id)) {
+            if (own != null && !own.release(id)) {
                 results.add(NOT_FOUND);
             } else if (options.references() == References.ACKED && References.exist(groups, id)) {
                 results.add(REFERENCED);
             } else {
-                if (options.references() == References.DELREF) groups.forEach(group -> release(group, id));
+                if (options.references() == References.DELREF) groups.forEach(group -> group.release(id));
                 results.add(stream.remove(List.of(id)) > 0 || own != null ? Reply.ONE : NOT_FOUND);
             }
         }
@@ -119,12 +116,5 @@ public final class EntryDeletion {
         stream.save();
         if (stream.count() < before) execution.announce(KeyEvents.Type.STREAM, "xdel", execution.key(1));
         return Reply.array(results);
-    }
-
-    /// @return whether the entry was pending
-    private static boolean release(ConsumerGroup group, StreamId id) {
-        PendingEntry pending = group.pending(id);
-        if (pending != null) group.remove(pending);
-        return pending != null;
     }
 }

@@ -1,8 +1,6 @@
 package io.quorate.core.command.stream;
 
-import static io.quorate.core.command.Command.Flag.LOADING;
 import static io.quorate.core.command.Command.Flag.READONLY;
-import static io.quorate.core.command.Command.Flag.STALE;
 import static io.quorate.core.command.KeyRange.Use.ACCESS;
 import static io.quorate.core.command.KeyRange.Use.RO;
 
@@ -15,7 +13,9 @@ import io.quorate.core.collection.StreamId;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.HelpText;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.NamedValues;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import java.util.ArrayList;
@@ -26,16 +26,14 @@ import java.util.OptionalLong;
 public final class StreamInfo {
     private static final long COUNT_DEFAULT = 10;
 
-    private static final List<String> HELP = List.of(
-            "XINFO <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
-            "CONSUMERS <key> <groupname>",
-            "    Show consumers of <groupname>.",
-            "GROUPS <key>",
-            "    Show the stream consumer groups.",
-            "STREAM <key> [FULL [COUNT <count>]",
-            "    Show information about the stream.",
-            "HELP",
-            "    Print this help.");
+    private static final String HELP = """
+        CONSUMERS <key> <groupname>
+            Show consumers of <groupname>.
+        GROUPS <key>
+            Show the stream consumer groups.
+        STREAM <key> [FULL [COUNT <count>]
+            Show information about the stream.\
+        """;
 
     private StreamInfo() {}
 
@@ -66,11 +64,7 @@ public final class StreamInfo {
                         .syntax("key [FULL [COUNT count]]")
                         .examples("%stream", "%stream FULL COUNT %count")
                         .does(StreamInfo::stream))
-                .subcommand(Streams.withoutKeys("xinfo|help")
-                        .arity(2)
-                        .flags(LOADING, STALE)
-                        .summary("Returns helpful text about the different subcommands.")
-                        .does(_ -> ConsumerGroups.lines(HELP)))
+                .subcommand(HelpText.of("XINFO", "stream", HELP, Command.Category.STREAM))
                 .does(run -> Reply.error(Errors.unknownSubcommand("xinfo", run.argument(1))));
     }
 
@@ -84,37 +78,14 @@ public final class StreamInfo {
         return stream;
     }
 
-    /// A map in the order in which it is built.
-    private static final class Properties {
-        private final List<Reply> all = new ArrayList<>();
-
-        Properties with(String name, Reply value) {
-            all.add(Reply.bulk(name));
-            all.add(value);
-            return this;
-        }
-
-        Properties with(String name, long value) {
-            return with(name, Reply.integer(value));
-        }
-
-        Properties with(String name, StreamId value) {
-            return with(name, StreamIds.reply(value));
-        }
-
-        Reply reply() {
-            return new Reply.Pairs(all);
-        }
-    }
-
     private static Reply consumers(Execution execution) {
         ConsumerGroup group = ConsumerGroups.group(execution, read(execution));
         long nowMillis = execution.nowMillis();
         List<Reply> replies = new ArrayList<>();
         for (Consumer consumer : group.consumers()) {
             boolean wasActive = consumer.activeMillis() != Consumer.NEVER;
-            replies.add(new Properties()
-                    .with("name", Reply.bulk(consumer.name()))
+            replies.add(new NamedValues()
+                    .with("name", consumer.name())
                     .with("pending", consumer.pendingCount())
                     .with("idle", Math.max(0, nowMillis - consumer.seenMillis()))
                     .with("inactive", wasActive ? nowMillis - consumer.activeMillis() : Consumer.NEVER)
@@ -127,11 +98,11 @@ public final class StreamInfo {
         StreamEntries stream = read(execution);
         List<Reply> replies = new ArrayList<>();
         for (ConsumerGroup group : stream.groups()) {
-            replies.add(new Properties()
-                    .with("name", Reply.bulk(group.name()))
+            replies.add(new NamedValues()
+                    .with("name", group.name())
                     .with("consumers", group.consumerCount())
                     .with("pending", group.pendingCount())
-                    .with("last-delivered-id", group.last())
+                    .with("last-delivered-id", StreamIds.reply(group.last()))
                     .with("entries-read", orNull(group.readCount()))
                     .with("lag", lag(stream, group))
                     .reply());
@@ -154,14 +125,14 @@ public final class StreamInfo {
         boolean isFull = execution.count() > 3;
         StreamEntries stream = read(execution);
         long count = isFull ? count(execution) : 0;
-        Properties properties = new Properties()
+        NamedValues properties = new NamedValues()
                 .with("length", stream.count())
                 .with("radix-tree-keys", stream.nodeCount())
                 .with("radix-tree-nodes", stream.nodeCount() + 1)
-                .with("last-generated-id", stream.last())
-                .with("max-deleted-entry-id", stream.highestDeleted())
+                .with("last-generated-id", StreamIds.reply(stream.last()))
+                .with("max-deleted-entry-id", StreamIds.reply(stream.highestDeleted()))
                 .with("entries-added", stream.addedCount())
-                .with("recorded-first-entry-id", stream.first());
+                .with("recorded-first-entry-id", StreamIds.reply(stream.first()));
         if (isFull) {
             return properties
                     .with("entries", StreamIds.entries(stream.range(StreamId.MIN, StreamId.MAX, count)))
@@ -200,9 +171,9 @@ public final class StreamInfo {
                         Reply.integer(entry.deliveredMillis()),
                         Reply.integer(entry.deliveryCount()))));
             }
-            replies.add(new Properties()
-                    .with("name", Reply.bulk(group.name()))
-                    .with("last-delivered-id", group.last())
+            replies.add(new NamedValues()
+                    .with("name", group.name())
+                    .with("last-delivered-id", StreamIds.reply(group.last()))
                     .with("entries-read", orNull(group.readCount()))
                     .with("lag", lag(stream, group))
                     .with("pel-count", group.pendingCount())
@@ -223,8 +194,8 @@ public final class StreamInfo {
                         Reply.integer(entry.deliveredMillis()),
                         Reply.integer(entry.deliveryCount()))));
             }
-            replies.add(new Properties()
-                    .with("name", Reply.bulk(consumer.name()))
+            replies.add(new NamedValues()
+                    .with("name", consumer.name())
                     .with("seen-time", consumer.seenMillis())
                     .with("active-time", consumer.activeMillis())
                     .with("pel-count", consumer.pendingCount())

@@ -28,7 +28,6 @@ import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyEvents;
 import io.quorate.core.store.Successors;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,11 +40,11 @@ public final class Streams {
     private Streams() {}
 
     static Command.Declaration named(String name) {
-        return withoutKeys(name).needsLeader(Reason.ORDER);
-    }
-
-    static Command.Declaration withoutKeys(String name) {
-        return Command.named(name).group("stream").since("5.0.0").categories(Command.Category.STREAM);
+        return Command.named(name)
+                .group("stream")
+                .since("5.0.0")
+                .categories(Command.Category.STREAM)
+                .needsLeader(Reason.ORDER);
     }
 
     public static List<Command> commands(Encodings encodings) {
@@ -53,12 +52,8 @@ public final class Streams {
                 named("xadd")
                         .arity(-5)
                         .flags(WRITE, DENYOOM, FAST)
-                        .keys(new KeyRange(
-                                1,
-                                1,
-                                1,
-                                EnumSet.of(RW, UPDATE),
-                                "UPDATE instead of INSERT because of the optional trimming feature"))
+                        .keys(KeyRange.one(1, RW, UPDATE)
+                                .noting("UPDATE instead of INSERT because of the optional trimming feature"))
                         .tips("nondeterministic_output")
                         .complexity(
                                 "O(1); O(N) when trimming, where N is the number of nodes and single entries removed")
@@ -154,24 +149,24 @@ public final class Streams {
     }
 
     private static Reply add(Execution execution, Encodings encodings) {
-        TrimOptions options = TrimOptions.of(execution, true, encodings.nodeEntries());
-        int fields = options.end() + 1;
+        var options = new TrimOptions(execution, true);
+        int fields = options.end + 1;
         if (execution.count() - fields < 2 || (execution.count() - fields) % 2 != 0) {
             throw new Refusal(Errors.wrongArity("xadd"));
         }
-        NewId wanted = NewId.of(execution.argument(options.end()));
+        NewId wanted = NewId.of(execution.argument(options.end));
         if (wanted.isTooLow()) throw new Refusal("ERR The ID specified in XADD must be greater than 0-0");
         Key key = execution.key(1);
         StreamEntries stream = toWrite(execution, key);
         if (stream == null) {
-            if (options.isForExisting()) return Reply.NULL;
+            if (options.isForExisting) return Reply.NULL;
             stream = create(execution, key);
         }
         if (stream.last().equals(StreamId.MAX)) throw new Refusal(EXHAUSTED);
         StreamId before = stream.last();
         StreamId id = wanted.after(before, execution.nowMillis());
         List<byte[]> entry = Arrays.asList(execution.arguments()).subList(fields, execution.count());
-        TrimOptions.Once once = options.once();
+        TrimOptions.Once once = options.once;
         if (once != null) {
             Producer producer = stream.producer(once.producer());
             byte[] token = once.tokenOf(entry);
@@ -180,7 +175,7 @@ public final class Streams {
             producer.add(token, id);
         }
         stream.add(id, entry, encodings.nodeEntries(), encodings.nodeBytes());
-        if (options.trim(stream) > 0) {
+        if (options.trim(stream, encodings.nodeEntries()) > 0) {
             execution.announce(KeyEvents.Type.STREAM, "xtrim", key);
         }
         stream.save();
@@ -212,10 +207,10 @@ public final class Streams {
     }
 
     private static Reply trim(Execution execution, Encodings encodings) {
-        TrimOptions options = TrimOptions.of(execution, false, encodings.nodeEntries());
+        var options = new TrimOptions(execution, false);
         StreamEntries stream = toWrite(execution, execution.key(1));
         if (stream == null) return Reply.ZERO;
-        long removed = options.trim(stream);
+        long removed = options.trim(stream, encodings.nodeEntries());
         stream.save();
         return Reply.integer(removed);
     }

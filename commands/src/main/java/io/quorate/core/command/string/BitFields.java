@@ -68,14 +68,9 @@ public final class BitFields {
         }
     }
 
-    private final long valueBytesMax;
-
-    private BitFields(long valueBytesMax) {
-        this.valueBytesMax = valueBytesMax;
-    }
+    private BitFields() {}
 
     public static List<Command> commands(long valueBytesMax) {
-        var family = new BitFields(valueBytesMax);
         return List.of(
                 Bits.named("bitfield")
                         .arity(-2)
@@ -91,7 +86,7 @@ public final class BitFields {
                         .examples("%string GET u8 0 INCRBY u4 %number %count")
                         .announces(Events.of(BitFields::announce))
                         .needsLeader(Reason.PART)
-                        .does(run -> family.run(run, false)),
+                        .does(run -> run(run, false, valueBytesMax)),
                 Bits.named("bitfield_ro")
                         .arity(-2)
                         .flags(READONLY, FAST)
@@ -102,11 +97,11 @@ public final class BitFields {
                         .syntax("key [GET encoding offset]")
                         .examples("%string GET u8 %number")
                         .leaderless(Way.READ)
-                        .does(run -> family.run(run, true)));
+                        .does(run -> run(run, true, valueBytesMax)));
     }
 
-    private Reply run(Execution execution, boolean isReadOnly) {
-        List<Operation> operations = read(execution, isReadOnly);
+    private static Reply run(Execution execution, boolean isReadOnly, long valueBytesMax) {
+        List<Operation> operations = read(execution, isReadOnly, valueBytesMax);
         Key key = execution.key(1);
         Blocks value = isReadOnly ? execution.readBlocks(key) : execution.blocks(key);
         int length = 0;
@@ -138,7 +133,7 @@ public final class BitFields {
         return EnumSet.of(RO, ACCESS);
     }
 
-    private List<Operation> read(Execution execution, boolean isReadOnly) {
+    private static List<Operation> read(Execution execution, boolean isReadOnly, long valueBytesMax) {
         List<Operation> operations = new ArrayList<>();
         Overflow overflow = Overflow.WRAP;
         for (int place = 2; place < execution.count(); ) {

@@ -37,16 +37,10 @@ public final class Bits {
     /// Bytes that `BITPOS` reads first.
     private static final int SEARCHED_BYTES_MIN = 128;
 
-    /// Longest value that setting a bit may create, bytes.
-    private final long valueBytesMax;
-
-    private Bits(long valueBytesMax) {
-        this.valueBytesMax = valueBytesMax;
-    }
+    private Bits() {}
 
     /// @param valueBytesMax longest value that `SETBIT` may create, bytes: the limit of a bulk string
     public static List<Command> commands(long valueBytesMax) {
-        var family = new Bits(valueBytesMax);
         return List.of(
                 named("setbit")
                         .arity(4)
@@ -59,7 +53,7 @@ public final class Bits {
                         .examples("%string %number 1", "%string %number 0")
                         .announces(Events.ifWritten(KeyEvents.Type.STRING, "setbit"))
                         .needsLeader(Reason.PART)
-                        .does(family::set),
+                        .does(run -> set(run, valueBytesMax)),
                 named("getbit")
                         .arity(3)
                         .flags(READONLY, FAST)
@@ -69,7 +63,7 @@ public final class Bits {
                         .syntax("key offset")
                         .examples("%string %number")
                         .leaderless(Way.READ)
-                        .does(family::get),
+                        .does(run -> get(run, valueBytesMax)),
                 named("bitcount")
                         .arity(-2)
                         .flags(READONLY)
@@ -115,7 +109,7 @@ public final class Bits {
 
     // ---- One bit ----
 
-    private Reply set(Execution execution) {
+    private static Reply set(Execution execution, long valueBytesMax) {
         long offset = offset(execution, 2, 0, valueBytesMax);
         byte[] argument = execution.argument(3);
         boolean isBit = argument.length == 1 && (argument[0] == '0' || argument[0] == '1');
@@ -134,7 +128,7 @@ public final class Bits {
         return Reply.integer(was ? 1 : 0);
     }
 
-    private Reply get(Execution execution) {
+    private static Reply get(Execution execution, long valueBytesMax) {
         long offset = offset(execution, 2, 0, valueBytesMax);
         byte[] bits = execution.readBlocks(execution.key(1)).read((int) (offset / 8), 1);
         return Reply.integer((bits[0] & 0x80 >> offset % 8) == 0 ? 0 : 1);

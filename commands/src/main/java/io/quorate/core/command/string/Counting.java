@@ -28,51 +28,42 @@ public final class Counting {
 
     public static List<Command> commands() {
         return List.of(
-                named("incr")
-                        .arity(2)
+                byOne("incr")
                         .summary("Increments a number by 1; a key that does not exist counts as 0.")
-                        .syntax("key")
-                        .examples("%counter")
-                        .announces(Events.ifWritten(KeyEvents.Type.STRING, "incrby"))
                         .does(run -> add(run, 1)),
-                named("decr")
-                        .arity(2)
+                byOne("decr")
                         .summary("Decrements a number by 1; a key that does not exist counts as 0.")
-                        .syntax("key")
-                        .examples("%counter")
-                        .announces(Events.ifWritten(KeyEvents.Type.STRING, "incrby"))
                         .does(run -> add(run, -1)),
-                named("incrby")
-                        .arity(3)
+                byAmount("incrby")
                         .summary("Increments a number; a key that does not exist counts as 0.")
                         .syntax("key increment")
-                        .examples("%counter %count")
-                        .announces(Events.ifWritten(KeyEvents.Type.STRING, "incrby"))
                         .does(run -> add(run, run.integer(2))),
-                named("decrby")
-                        .arity(3)
+                byAmount("decrby")
                         .summary("Decrements a number; a key that does not exist counts as 0.")
                         .syntax("key decrement")
-                        .examples("%counter %count")
-                        .announces(Events.ifWritten(KeyEvents.Type.STRING, "incrby"))
                         .does(Counting::decrby),
-                named("incrbyfloat")
-                        .arity(3)
+                byAmount("incrbyfloat")
                         .since("2.6.0")
                         .summary("Increments an 80-bit floating point number; a key that does not exist counts as 0.")
                         .syntax("key increment")
-                        .examples("%counter %count")
                         .announces(Events.ifWritten(KeyEvents.Type.STRING, "incrbyfloat"))
                         .does(Counting::incrbyfloat));
     }
 
     private static Command.Declaration named(String name) {
-        return Command.named(name)
-                .group("string")
-                .categories(Command.Category.STRING)
+        return Strings.named(name)
                 .flags(WRITE, DENYOOM, FAST)
                 .keys(KeyRange.one(1, RW, ACCESS, UPDATE))
+                .announces(Events.ifWritten(KeyEvents.Type.STRING, "incrby"))
                 .leaderless(Way.INCREMENT);
+    }
+
+    private static Command.Declaration byOne(String name) {
+        return named(name).arity(2).syntax("key").examples("%counter");
+    }
+
+    private static Command.Declaration byAmount(String name) {
+        return named(name).arity(3).examples("%counter %count");
     }
 
     private static Reply decrby(Execution execution) {
@@ -85,11 +76,7 @@ public final class Counting {
         Key key = execution.key(1);
         Head head = execution.string(key);
         long former = head == null ? 0 : Numbers.integer(head.row(), head.valueOffset(), head.row().length);
-        long value = former + increment;
-        // The sum has overflowed if its sign differs from that of both operands.
-        if (((former ^ value) & (increment ^ value)) < 0) {
-            throw new Refusal("ERR increment or decrement would overflow");
-        }
+        long value = Numbers.sum(former, increment);
         put(execution, key, head, Numbers.bytes(value));
         return Reply.integer(value);
     }

@@ -22,7 +22,6 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyEvents;
-import java.util.EnumSet;
 import java.util.List;
 
 /// Estimates of the number of different elements: strings in the form of [HyperLogLog].
@@ -44,13 +43,9 @@ public final class HyperLogLogs {
                 named("pfcount")
                         .arity(-2)
                         .flags(READONLY, MAY_REPLICATE)
-                        .keys(new KeyRange(
-                                1,
-                                -1,
-                                1,
-                                EnumSet.of(RW, ACCESS),
-                                "RW because it may change the internal representation of the key, and propagate to"
-                                        + " replicas"))
+                        .keys(KeyRange.all(RW, ACCESS)
+                                .noting("RW because it may change the internal representation of the key, and"
+                                        + " propagate to replicas"))
                         .complexity("O(N) where N is the number of keys")
                         .summary("Returns the estimated number of different elements that any of the keys has counted.")
                         .syntax("key [key ...]")

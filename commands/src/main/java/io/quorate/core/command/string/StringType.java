@@ -26,7 +26,9 @@ public final class StringType extends ValueType {
     @Override
     public List<List<Command>> commands(CommandLimits limits, Encodings encodings) {
         return List.of(
-                Strings.commands(limits.valueBytesMax()),
+                Strings.readingAndSetting(),
+                Strings.parts(limits.valueBytesMax()),
+                Strings.several(),
                 ConditionalStrings.commands(),
                 Counting.commands(),
                 Bits.commands(limits.valueBytesMax()),

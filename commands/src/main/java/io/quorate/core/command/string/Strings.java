@@ -31,7 +31,6 @@ import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyChanges;
 import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,28 +38,13 @@ import org.jspecify.annotations.Nullable;
 public final class Strings {
     private static final Reply EMPTY = Reply.bulk(new byte[0]);
 
-    /// Longest value that a write to a part may create, bytes.
-    private final long valueBytesMax;
-
-    private Strings(long valueBytesMax) {
-        this.valueBytesMax = valueBytesMax;
-    }
-
-    /// @param valueBytesMax longest value that `APPEND` and `SETRANGE` may create, bytes: the limit of a bulk string
-    public static List<Command> commands(long valueBytesMax) {
-        var family = new Strings(valueBytesMax);
-        List<Command> all = new ArrayList<>();
-        all.addAll(family.readingAndSetting());
-        all.addAll(family.parts());
-        all.addAll(family.several());
-        return all;
-    }
+    private Strings() {}
 
     static Command.Declaration named(String name) {
         return Command.named(name).group("string").categories(Command.Category.STRING);
     }
 
-    private List<Command> readingAndSetting() {
+    static List<Command> readingAndSetting() {
         return List.of(
                 named("get")
                         .arity(2)
@@ -93,8 +77,7 @@ public final class Strings {
                 named("getex")
                         .arity(-2)
                         .flags(WRITE, FAST)
-                        .keys(new KeyRange(
-                                1, 1, 1, EnumSet.of(RW, ACCESS, UPDATE), "RW and UPDATE because it changes the TTL"))
+                        .keys(KeyRange.one(1, RW, ACCESS, UPDATE).noting("RW and UPDATE because it changes the TTL"))
                         .since("6.2.0")
                         .summary("Returns the value of a key and changes its expiry time.")
                         .syntax("key [EX seconds | PX milliseconds | EXAT unix-time-seconds | "
@@ -135,33 +118,30 @@ public final class Strings {
                         .announces(Events.of(run -> announceSet(run, false)))
                         .needsLeader(Reason.NEWEST)
                         .does(Strings::setnx),
-                named("setex")
-                        .arity(4)
-                        .flags(WRITE, DENYOOM)
-                        .keys(KeyRange.one(1, OW, UPDATE))
-                        .since("2.0.0")
-                        .deprecated("2.6.12", "`SET` with the `EX` argument")
-                        .summary("Sets a key to a value that expires after a number of seconds.")
-                        .syntax("key seconds value")
+                expiring("setex", "2.0.0", "EX", "seconds")
                         .examples("%string %seconds %value")
-                        .announces(Events.of(run -> announceSet(run, true)))
-                        .leaderless(Way.SET)
                         .does(run -> setExpiring(run, Deadlines.Form.SECONDS_FROM_NOW, "setex")),
-                named("psetex")
-                        .arity(4)
-                        .flags(WRITE, DENYOOM)
-                        .keys(KeyRange.one(1, OW, UPDATE))
-                        .since("2.6.0")
-                        .deprecated("2.6.12", "`SET` with the `PX` argument")
-                        .summary("Sets a key to a value that expires after a number of milliseconds.")
-                        .syntax("key milliseconds value")
+                expiring("psetex", "2.6.0", "PX", "milliseconds")
                         .examples("%string %millis %value")
-                        .announces(Events.of(run -> announceSet(run, true)))
-                        .leaderless(Way.SET)
                         .does(run -> setExpiring(run, Deadlines.Form.MILLIS_FROM_NOW, "psetex")));
     }
 
-    private List<Command> parts() {
+    /// @param option that of `SET` which replaces the command
+    private static Command.Declaration expiring(String name, String since, String option, String unit) {
+        return named(name)
+                .arity(4)
+                .flags(WRITE, DENYOOM)
+                .keys(KeyRange.one(1, OW, UPDATE))
+                .since(since)
+                .deprecated("2.6.12", "`SET` with the `" + option + "` argument")
+                .summary("Sets a key to a value that expires after a number of " + unit + ".")
+                .syntax("key " + unit + " value")
+                .announces(Events.of(run -> announceSet(run, true)))
+                .leaderless(Way.SET);
+    }
+
+    /// @param valueBytesMax longest value that `APPEND` and `SETRANGE` may create, bytes: the limit of a bulk string
+    static List<Command> parts(long valueBytesMax) {
         return List.of(
                 named("append")
                         .arity(3)
@@ -174,7 +154,7 @@ public final class Strings {
                         .examples("%string %value")
                         .announces(Events.ifWritten(KeyEvents.Type.STRING, "append"))
                         .needsLeader(Reason.PART)
-                        .does(this::append),
+                        .does(run -> append(run, valueBytesMax)),
                 named("strlen")
                         .arity(2)
                         .flags(READONLY, FAST)
@@ -197,7 +177,7 @@ public final class Strings {
                         .examples("%string %number %value")
                         .announces(Events.ifWritten(KeyEvents.Type.STRING, "setrange"))
                         .needsLeader(Reason.PART)
-                        .does(this::setrange),
+                        .does(run -> setrange(run, valueBytesMax)),
                 named("getrange")
                         .arity(4)
                         .flags(READONLY)
@@ -223,7 +203,7 @@ public final class Strings {
                         .does(Strings::getrange));
     }
 
-    private List<Command> several() {
+    static List<Command> several() {
         return List.of(
                 named("mget")
                         .arity(-2)
@@ -335,10 +315,10 @@ public final class Strings {
         return Reply.OK;
     }
 
-    private Reply append(Execution execution) {
+    private static Reply append(Execution execution, long valueBytesMax) {
         Blocks value = execution.blocks(execution.key(1));
         byte[] suffix = execution.argument(2);
-        requireAllowed(value.length(), suffix.length);
+        requireAllowed(value.length(), suffix.length, valueBytesMax);
         value.write(value.length(), suffix);
         value.save();
         return Reply.integer(value.length());
@@ -353,14 +333,14 @@ public final class Strings {
         return Reply.integer(execution.blocks(key).length());
     }
 
-    private Reply setrange(Execution execution) {
+    private static Reply setrange(Execution execution, long valueBytesMax) {
         long offset = execution.integer(2);
         byte[] part = execution.argument(3);
         if (offset < 0) throw new Refusal("ERR offset is out of range");
         Blocks value = execution.blocks(execution.key(1));
         // Writing nothing does not extend a value, wherever it is written.
         if (part.length == 0) return Reply.integer(value.length());
-        requireAllowed(offset, part.length);
+        requireAllowed(offset, part.length, valueBytesMax);
         value.write((int) offset, part);
         value.save();
         return Reply.integer(value.length());
@@ -430,7 +410,7 @@ public final class Strings {
     }
 
     /// @param offset number of bytes before those that are written
-    private void requireAllowed(long offset, int length) {
+    private static void requireAllowed(long offset, int length, long valueBytesMax) {
         // Subtracting avoids an overflow: the limit is above the length of any argument.
         if (offset > valueBytesMax - length) {
             throw new Refusal("ERR string exceeds maximum allowed size (proto-max-bulk-len)");

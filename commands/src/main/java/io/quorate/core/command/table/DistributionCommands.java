@@ -3,6 +3,7 @@ package io.quorate.core.command.table;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.NamedValues;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -71,10 +72,8 @@ record DistributionCommands(Supplier<TableCatalog> catalog, Function<String, Tab
     }
 
     private Reply survey(Execution execution, String table, Function<Distribution.View, Reply> shown) {
-        var reply = new Reply.Later();
-        execution.effect(() ->
-                catalog.get().distribution().survey(table, view -> reply.complete(() -> shown.apply(view))));
-        return reply;
+        return execution.later(
+                reply -> catalog.get().distribution().survey(table, view -> reply.complete(() -> shown.apply(view))));
     }
 
     private Table tableOf(Execution execution) {
@@ -94,18 +93,18 @@ record DistributionCommands(Supplier<TableCatalog> catalog, Function<String, Tab
         KeySpan span = part.span();
         Function<ToLongFunction<LoadReport.Led>, Reply> figure = which ->
                 part.figures().map(led -> Reply.integer(which.applyAsLong(led))).orElse(Reply.NULL);
-        return new Reply.Pairs(List.of(
-                Reply.bulk("partition"), Reply.bulk(part.name()),
-                Reply.bulk("min"), Reply.bulk(KeySpan.bytes(span.from().isEmpty() ? "-" : "[" + span.from())),
-                Reply.bulk("max"), Reply.bulk(KeySpan.bytes(span.to().isEmpty() ? "+" : "(" + span.to())),
-                Reply.bulk("first-slot"), Reply.integer(span.firstSlot()),
-                Reply.bulk("last-slot"), Reply.integer(part.lastSlot()),
-                Reply.bulk("leader"), part.leader().map(Reply::bulk).orElse(Reply.NULL),
-                Reply.bulk("replicas"),
-                        Reply.array(part.replicas().stream().map(Reply::bulk).toList()),
-                Reply.bulk("keys"), figure.apply(LoadReport.Led::keyCount),
-                Reply.bulk("bytes"), figure.apply(LoadReport.Led::bytes),
-                Reply.bulk("requests-per-second"), figure.apply(LoadReport.Led::rate)));
+        return new NamedValues()
+                .with("partition", part.name())
+                .with("min", KeySpan.bytes(span.from().isEmpty() ? "-" : "[" + span.from()))
+                .with("max", KeySpan.bytes(span.to().isEmpty() ? "+" : "(" + span.to()))
+                .with("first-slot", span.firstSlot())
+                .with("last-slot", part.lastSlot())
+                .with("leader", part.leader().map(Reply::bulk).orElse(Reply.NULL))
+                .with("replicas", Reply.array(part.replicas().stream().map(Reply::bulk).toList()))
+                .with("keys", figure.apply(LoadReport.Led::keyCount))
+                .with("bytes", figure.apply(LoadReport.Led::bytes))
+                .with("requests-per-second", figure.apply(LoadReport.Led::rate))
+                .reply();
     }
 
     private Reply split(Execution execution) {
@@ -122,11 +121,9 @@ record DistributionCommands(Supplier<TableCatalog> catalog, Function<String, Tab
         if (key.length > KeySpan.BOUND_BYTES_MAX)
             throw new Refusal(
                     "ERR the key of a split has at most " + KeySpan.BOUND_BYTES_MAX + " bytes: name its beginning");
-        var reply = new Reply.Later();
-        execution.effect(() -> catalog.get()
+        return execution.later(reply -> catalog.get()
                 .distribution()
                 .split(table, key, outcome -> reply.complete(() -> TableCommands.replyTo(outcome))));
-        return reply;
     }
 
     private Reply hotKeys(Execution execution) {
@@ -142,13 +139,14 @@ record DistributionCommands(Supplier<TableCatalog> catalog, Function<String, Tab
     }
 
     private static Reply hotKey(String name, LoadReport.Use use, LoadReport.Use all) {
-        return new Reply.Pairs(List.of(
-                Reply.bulk("key"), Reply.bulk(KeySpan.bytes(name.substring(1))),
-                Reply.bulk("database"), Reply.integer(name.charAt(0)),
-                Reply.bulk("share-of-reads"), share(use.reads(), all.reads()),
-                Reply.bulk("share-of-writes"), share(use.writes(), all.writes()),
-                Reply.bulk("reads"), Reply.integer(use.reads()),
-                Reply.bulk("writes"), Reply.integer(use.writes())));
+        return new NamedValues()
+                .with("key", KeySpan.bytes(name.substring(1)))
+                .with("database", name.charAt(0))
+                .with("share-of-reads", share(use.reads(), all.reads()))
+                .with("share-of-writes", share(use.writes(), all.writes()))
+                .with("reads", use.reads())
+                .with("writes", use.writes())
+                .reply();
     }
 
     private static Reply share(long part, long of) {
@@ -160,14 +158,15 @@ record DistributionCommands(Supplier<TableCatalog> catalog, Function<String, Tab
         for (Distribution.Moving moving : view.moves()) {
             LoadReport.Transfer transfer = moving.transfer();
             OptionalLong left = transfer.millisLeft();
-            all.add(new Reply.Pairs(List.of(
-                    Reply.bulk("reason"), Reply.bulk(transfer.reason()),
-                    Reply.bulk("partition"), Reply.bulk(moving.partition()),
-                    Reply.bulk("node"), Reply.bulk(moving.node()),
-                    Reply.bulk("state"), Reply.bulk(transfer.state()),
-                    Reply.bulk("bytes-sent"), Reply.integer(transfer.sentBytes()),
-                    Reply.bulk("bytes-left"), Reply.integer(Math.max(0, transfer.bytes() - transfer.sentBytes())),
-                    Reply.bulk("ms-left"), left.isPresent() ? Reply.integer(left.getAsLong()) : Reply.NULL)));
+            all.add(new NamedValues()
+                    .with("reason", transfer.reason())
+                    .with("partition", moving.partition())
+                    .with("node", moving.node())
+                    .with("state", transfer.state())
+                    .with("bytes-sent", transfer.sentBytes())
+                    .with("bytes-left", Math.max(0, transfer.bytes() - transfer.sentBytes()))
+                    .with("ms-left", left.isPresent() ? Reply.integer(left.getAsLong()) : Reply.NULL)
+                    .reply());
         }
         return Reply.array(all);
     }

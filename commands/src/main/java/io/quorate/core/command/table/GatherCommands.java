@@ -3,6 +3,7 @@ package io.quorate.core.command.table;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.NamedValues;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -119,11 +120,9 @@ record GatherCommands(Supplier<TableCatalog> catalog, Function<String, Table> fi
     }
 
     private Reply change(Execution execution, Table table, UnaryOperator<PrefixSet> edit) {
-        var reply = new Reply.Later();
-        execution.effect(() -> catalog.get()
+        return execution.later(reply -> catalog.get()
                 .distribution()
                 .gather(table, edit, outcome -> reply.complete(() -> TableCommands.replyTo(outcome))));
-        return reply;
     }
 
     private Table tableOf(Execution execution) {
@@ -181,16 +180,15 @@ record GatherCommands(Supplier<TableCatalog> catalog, Function<String, Table> fi
                     .map(Arrangement::gathered)
                     .orElse(null);
             if (keys == null || !listed.add(table.placement())) continue;
-            prefixesOf(keys)
-                    .forEach((prefix, origin) -> all.add(new Reply.Pairs(List.of(
-                            Reply.bulk("table"),
-                                    Reply.bulk(namedBy(prefix)
-                                            .filter(its -> isBeside(table, its))
-                                            .orElse(table)
-                                            .name()),
-                            Reply.bulk("prefix"), Reply.bulk(KeySpan.bytes(prefix)),
-                            Reply.bulk("origin"), Reply.bulk(TableOptions.word(origin)),
-                            Reply.bulk("state"), Reply.bulk(stateOf(prefix, keys))))));
+            prefixesOf(keys).forEach((prefix, origin) -> {
+                Table owner = namedBy(prefix).filter(its -> isBeside(table, its)).orElse(table);
+                all.add(new NamedValues()
+                        .with("table", owner.name())
+                        .with("prefix", KeySpan.bytes(prefix))
+                        .with("origin", TableOptions.word(origin))
+                        .with("state", stateOf(prefix, keys))
+                        .reply());
+            });
         }
         return Reply.array(all);
     }

@@ -12,6 +12,7 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Layout;
 import io.quorate.core.command.Leaderless.Way;
+import io.quorate.core.command.NamedValues;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -22,7 +23,6 @@ import io.quorate.core.store.WriteSet;
 import io.quorate.core.table.TableName;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -174,35 +174,25 @@ public final class Lateness {
 
     private static Reply replyTo(Tally tally) {
         Delays delays = tally.delays();
-        List<Reply> pairs = new ArrayList<>();
-        put(pairs, tally.rowCount(), delays);
-        put(pairs, "without-event-time", Reply.integer(tally.withoutEventCount()));
-        put(pairs, "without-arrival", Reply.integer(tally.rowCount() - tally.withoutEventCount() - delays.count()));
-        put(
-                pairs,
-                "days",
-                Reply.array(tally.days().stream().map(Lateness::replyTo).toList()));
-        return new Reply.Pairs(pairs);
+        List<Reply> days = tally.days().stream().map(Lateness::replyTo).toList();
+        return withFigures(new NamedValues(), tally.rowCount(), delays)
+                .with("without-event-time", tally.withoutEventCount())
+                .with("without-arrival", tally.rowCount() - tally.withoutEventCount() - delays.count())
+                .with("days", Reply.array(days))
+                .reply();
     }
 
     private static Reply replyTo(Tally.Day day) {
-        List<Reply> pairs = new ArrayList<>();
-        put(pairs, "day", Reply.bulk(day.date()));
-        put(pairs, day.rowCount(), day.delays());
-        put(pairs, "last-arrival-ms", Reply.integer(day.lastArrivalMillis()));
-        put(pairs, "digest", Reply.bulk(day.digest()));
-        return new Reply.Pairs(pairs);
+        return withFigures(new NamedValues().with("day", day.date()), day.rowCount(), day.delays())
+                .with("last-arrival-ms", day.lastArrivalMillis())
+                .with("digest", day.digest())
+                .reply();
     }
 
-    private static void put(List<Reply> pairs, long rowCount, Delays delays) {
-        put(pairs, "rows", Reply.integer(rowCount));
-        put(pairs, "p50-ms", Reply.integer(delays.percentileMillis(50)));
-        put(pairs, "p99-ms", Reply.integer(delays.percentileMillis(99)));
-        put(pairs, "max-ms", Reply.integer(delays.maxMillis()));
-    }
-
-    private static void put(List<Reply> pairs, String name, Reply value) {
-        pairs.add(Reply.bulk(name));
-        pairs.add(value);
+    private static NamedValues withFigures(NamedValues values, long rowCount, Delays delays) {
+        return values.with("rows", rowCount)
+                .with("p50-ms", delays.percentileMillis(50))
+                .with("p99-ms", delays.percentileMillis(99))
+                .with("max-ms", delays.maxMillis());
     }
 }

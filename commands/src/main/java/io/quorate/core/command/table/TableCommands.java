@@ -7,6 +7,7 @@ import io.quorate.core.command.Caller;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.NamedValues;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -108,28 +109,31 @@ public final class TableCommands {
                 discardedCommand());
     }
 
-    private Command lostCommand() {
-        return Command.named("lost")
+    /// A command that lists some writes of a table.
+    private static Command.Declaration ofWrites(String name) {
+        return Command.named(name)
                 .reach(Reach.tableAt(1, Reach.Need.READ))
                 .arity(2)
                 .flags(ADMIN, NO_MULTI)
                 .group("tables")
                 .since("0.1.0")
+                .syntax("table")
+                .examples("%table");
+    }
+
+    private Command lostCommand() {
+        return ofWrites("lost")
                 .complexity("O(N) where N is the number of writes that failovers have lost")
                 .summary("Lists the writes of a table that a failover has lost although they were, or may have been,"
                         + " acknowledged, so that they can be repeated. Writes that were only on a lost disk are not"
                         + " known.")
-                .syntax("table")
-                .examples("%table")
                 .does(this::lost);
     }
 
     private Reply lost(Execution execution) {
         String name = text(execution, 1);
         find(name);
-        var reply = new Reply.Later();
-        execution.effect(() -> catalog.get().lost(name, lost -> reply.complete(() -> replyTo(lost))));
-        return reply;
+        return execution.later(reply -> catalog.get().lost(name, lost -> reply.complete(() -> replyTo(lost))));
     }
 
     private static Reply replyTo(TableCatalog.Lost lost) {
@@ -141,27 +145,18 @@ public final class TableCommands {
     /// @param unlistedCount number of further writes that are not recorded
     /// @param unheard names of the nodes that have not replied
     private static Reply replyTo(List<Reply> writes, long unlistedCount, List<String> unheard) {
-        return new Reply.Pairs(List.of(
-                Reply.bulk("writes"),
-                Reply.array(writes),
-                Reply.bulk("not-listed"),
-                Reply.integer(unlistedCount),
-                Reply.bulk("not-heard"),
-                Reply.array(unheard.stream().map(Reply::bulk).toList())));
+        return new NamedValues()
+                .with("writes", Reply.array(writes))
+                .with("not-listed", unlistedCount)
+                .with("not-heard", bulks(unheard))
+                .reply();
     }
 
     private Command discardedCommand() {
-        return Command.named("discarded")
-                .reach(Reach.tableAt(1, Reach.Need.READ))
-                .arity(2)
-                .flags(ADMIN, NO_MULTI)
-                .group("tables")
-                .since("0.1.0")
+        return ofWrites("discarded")
                 .complexity("O(N) where N is the number of writes that were thrown away")
                 .summary("Lists the writes that last write wins has thrown away in a leaderless table, although"
                         + " the writer of the newer value did not know of them.")
-                .syntax("table")
-                .examples("%table")
                 .does(this::discarded);
     }
 
@@ -174,44 +169,35 @@ public final class TableCommands {
             return Reply.error("ERR table '" + name + "' throws no write away: DISCARDED is for tables with"
                     + " replication=quorum conflict=lww" + (table.quorum().isEmpty() ? "; see LOST" : ""));
         }
-        var reply = new Reply.Later();
-        execution.effect(() -> catalog.get().discarded(name, all -> reply.complete(() -> replyTo(all))));
-        return reply;
+        return execution.later(reply -> catalog.get().discarded(name, all -> reply.complete(() -> replyTo(all))));
     }
 
     private static Reply replyTo(TableCatalog.Discarded discarded) {
         List<Reply> writes = new ArrayList<>();
         for (DiscardedWrite write : discarded.writes()) {
-            List<Reply> pairs = new ArrayList<>();
-            pairs.add(Reply.bulk("key"));
-            pairs.add(Reply.bulk(write.key()));
-            put(pairs, "", write.lost());
-            put(pairs, "kept-", write.kept());
-            writes.add(new Reply.Pairs(pairs));
+            NamedValues values = new NamedValues().with("key", write.key());
+            put(values, "", write.lost());
+            put(values, "kept-", write.kept());
+            writes.add(values.reply());
         }
         return replyTo(writes, discarded.unlistedCount(), discarded.unheard());
     }
 
-    private static void put(List<Reply> pairs, String prefix, DiscardedWrite.Side side) {
-        pairs.add(Reply.bulk(prefix + "value"));
-        pairs.add(side.value().map(Reply::bulk).orElse(Reply.NULL));
-        put(pairs, prefix + "writer", side.writer());
-        pairs.add(Reply.bulk(prefix + "time-ms"));
-        pairs.add(Reply.integer(side.timeMillis()));
+    private static void put(NamedValues values, String prefix, DiscardedWrite.Side side) {
+        values.with(prefix + "value", side.value().map(Reply::bulk).orElse(Reply.NULL))
+                .with(prefix + "writer", side.writer())
+                .with(prefix + "time-ms", side.timeMillis());
     }
 
     private static Reply replyTo(LostWrite write) {
-        List<Reply> pairs = new ArrayList<>();
-        put(pairs, "version", write.epoch() + "-" + write.offset());
-        pairs.add(Reply.bulk("time-ms"));
-        pairs.add(Reply.integer(write.timeMillis()));
-        put(pairs, "acknowledged", write.isAcknowledged() ? "yes" : "maybe");
-        pairs.add(Reply.bulk("key"));
-        pairs.add(Reply.bulk(write.key()));
-        put(pairs, "effect", write.effect().name().toLowerCase(Locale.ROOT));
-        pairs.add(Reply.bulk("value"));
-        pairs.add(write.value().map(Reply::bulk).orElse(Reply.NULL));
-        return new Reply.Pairs(pairs);
+        return new NamedValues()
+                .with("version", write.epoch() + "-" + write.offset())
+                .with("time-ms", write.timeMillis())
+                .with("acknowledged", write.isAcknowledged() ? "yes" : "maybe")
+                .with("key", write.key())
+                .with("effect", write.effect().name().toLowerCase(Locale.ROOT))
+                .with("value", write.value().map(Reply::bulk).orElse(Reply.NULL))
+                .reply();
     }
 
     /// The container and its subcommands.
@@ -271,9 +257,7 @@ public final class TableCommands {
                         .examples("%table")
                         .does(this::explain))
                 .subcommand(named("help", 2, "Returns helpful text about the different subcommands.")
-                        .does(_ -> Reply.bulks(HELP.lines()
-                                .map(line -> line.getBytes(StandardCharsets.UTF_8))
-                                .toList())))
+                        .does(_ -> bulks(HELP.lines().toList())))
                 .does(execution -> Reply.error(Errors.unknownSubcommand("table", execution.argument(1))));
     }
 
@@ -317,9 +301,8 @@ public final class TableCommands {
     }
 
     private Reply define(Execution execution, Definition definition) {
-        var reply = new Reply.Later();
-        execution.effect(() -> catalog.get().define(definition, outcome -> reply.complete(() -> replyTo(outcome))));
-        return reply;
+        return execution.later(
+                reply -> catalog.get().define(definition, outcome -> reply.complete(() -> replyTo(outcome))));
     }
 
     public static Reply replyTo(TableCatalog.Outcome outcome) {
@@ -331,13 +314,9 @@ public final class TableCommands {
     }
 
     /// Parses a table definition.
-    private interface Made {
-        Table table();
-    }
-
-    private static Table checked(Made made) {
+    private static Table checked(Supplier<Table> definition) {
         try {
-            return made.table();
+            return definition.get();
         } catch (IllegalArgumentException wrong) {
             throw new Refusal("ERR " + wrong.getMessage());
         }
@@ -380,28 +359,17 @@ public final class TableCommands {
 
     private Reply describe(Execution execution) {
         TableCatalog.Listed listed = find(execution);
-        List<Reply> pairs = new ArrayList<>();
-        put(pairs, "name", listed.table().name());
-        put(pairs, "state", TableOptions.word(listed.state()));
-        for (String option : TableOptions.of(listed.table())) {
+        Table table = listed.table();
+        var values = new NamedValues().with("name", table.name()).with("state", TableOptions.word(listed.state()));
+        for (String option : TableOptions.of(table)) {
             int equals = option.indexOf('=');
-            put(pairs, option.substring(0, equals), option.substring(equals + 1));
+            values.with(option.substring(0, equals), option.substring(equals + 1));
         }
-        if (listed.table().placement().division() == Division.HASH) put(pairs, "partition", "hash");
+        if (table.placement().division() == Division.HASH) values.with("partition", "hash");
         // The number is below n if there are fewer members or zones: EXPLAIN says which.
-        int replicas = catalog.get().setting().replicaCount(listed.table().placement());
-        put(pairs, "replicas", Integer.toString(replicas));
-        if (listed.table().capacity().isBounded())
-            put(
-                    pairs,
-                    "used-bytes",
-                    Long.toString(usedBytes.applyAsLong(listed.table().name())));
-        return new Reply.Pairs(pairs);
-    }
-
-    private static void put(List<Reply> pairs, String name, String value) {
-        pairs.add(Reply.bulk(name));
-        pairs.add(Reply.bulk(value));
+        values.with("replicas", Integer.toString(catalog.get().setting().replicaCount(table.placement())));
+        if (table.capacity().isBounded()) values.with("used-bytes", Long.toString(usedBytes.applyAsLong(table.name())));
+        return values.reply();
     }
 
     private Reply explain(Execution execution) {
@@ -409,8 +377,7 @@ public final class TableCommands {
         TableSetting setting = catalog.get().setting();
         Caller caller = execution.caller();
         Predicate<byte[]> isShown = key -> mayRead.test(caller, key);
-        var reply = new Reply.Later();
-        execution.effect(() -> catalog.get()
+        return execution.later(reply -> catalog.get()
                 .measure(
                         table.name(),
                         measured -> catalog.get()
@@ -427,7 +394,6 @@ public final class TableCommands {
                                                                 view,
                                                                 regions,
                                                                 isShown))))));
-        return reply;
     }
 
     private Reply explanation(

@@ -21,26 +21,8 @@ final class BlockingSortedSetPops {
 
     static List<Command> commands() {
         return List.of(
-                BlockingPops.popAny(SortedSets.named("bzpopmin"))
-                        .flags(FAST)
-                        .since("5.0.0")
-                        .complexity("O(log(N)) with N being the number of members of the sorted set")
-                        .summary("Removes the member with the lowest score of the first sorted set that is not empty,"
-                                + " and returns it with its key; waits for a member if there is none.")
-                        .examples("%zset %zset %timeout")
-                        .announces(Events.ifPopped(KeyEvents.Type.SORTED_SET, "zpopmin"))
-                        .needsLeader(Reason.NEWEST)
-                        .does(run -> popSortedSet(run, true)),
-                BlockingPops.popAny(SortedSets.named("bzpopmax"))
-                        .flags(FAST)
-                        .since("5.0.0")
-                        .complexity("O(log(N)) with N being the number of members of the sorted set")
-                        .summary("Removes the member with the highest score of the first sorted set that is not empty,"
-                                + " and returns it with its key; waits for a member if there is none.")
-                        .examples("%zset %timeout")
-                        .announces(Events.ifPopped(KeyEvents.Type.SORTED_SET, "zpopmax"))
-                        .needsLeader(Reason.NEWEST)
-                        .does(run -> popSortedSet(run, false)),
+                pop("bzpopmin", "lowest").examples("%zset %zset %timeout").does(run -> popSortedSet(run, true)),
+                pop("bzpopmax", "highest").examples("%zset %timeout").does(run -> popSortedSet(run, false)),
                 BlockingPops.popSome(SortedSets.named("bzmpop"))
                         .complexity("O(K)+O(M*log(N)) where K is the number of keys, N the size of the sorted set and M"
                                 + " that of what is taken")
@@ -54,6 +36,17 @@ final class BlockingSortedSetPops {
                             long millis = Blocking.seconds(run, 1);
                             return BlockingPops.orWait(run, SortedSets.popFirst(run, 2), Head.SORTED_SET, millis);
                         }));
+    }
+
+    private static Command.Declaration pop(String name, String end) {
+        return BlockingPops.popAny(SortedSets.named(name))
+                .flags(FAST)
+                .since("5.0.0")
+                .complexity("O(log(N)) with N being the number of members of the sorted set")
+                .summary("Removes the member with the " + end + " score of the first sorted set that is not empty,"
+                        + " and returns it with its key; waits for a member if there is none.")
+                .announces(Events.ifPopped(KeyEvents.Type.SORTED_SET, name.substring(1))) // as if it had not waited
+                .needsLeader(Reason.NEWEST);
     }
 
     private static Reply popSortedSet(Execution execution, boolean isLowest) {

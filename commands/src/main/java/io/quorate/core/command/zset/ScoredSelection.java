@@ -9,6 +9,9 @@ import io.quorate.core.store.Key;
 import io.quorate.core.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The union, intersection or difference of sorted sets, each member once and with its combined score. Sets are
@@ -44,58 +47,30 @@ record ScoredSelection(Kind kind, Aggregate aggregate, double[] weights, List<Ke
     }
 
     /// A source of members: a sorted set or a set.
-    private sealed interface Source {
+    ///
+    /// @param from as [Ranking#from]
+    private record Source(
+            BiFunction<Long, Integer, Ranking.Portion> from,
+            Consumer<List<byte[]>> require,
+            Function<byte[], @Nullable Double> score) {
         static Source of(Transaction transaction, Key key) {
             Head head = transaction.head(key);
-            boolean isSet = head != null && head.type() == Head.SET;
-            return isSet
-                    ? new OfSet(new Members(transaction, key, Head.SET, head))
-                    : new OfSortedSet(new Ranking(transaction, key, head));
+            if (head == null || head.type() != Head.SET) {
+                var ranking = new Ranking(transaction, key, head);
+                return new Source(ranking::from, ranking::require, ranking::score);
+            }
+            var set = new Members(transaction, key, Head.SET, head);
+            return new Source(
+                    (place, countMax) -> withScores(set.from(place, countMax)),
+                    set::require,
+                    member -> set.has(member) ? 1.0 : null);
         }
 
-        Ranking.Portion from(long place, int countMax);
-
-        void require(List<byte[]> members);
-
-        @Nullable
-        Double score(byte[] member);
-    }
-
-    private record OfSet(Members members) implements Source {
-        @Override
-        public Ranking.Portion from(long place, int countMax) {
-            Members.Portion portion = members.from(place, countMax);
+        private static Ranking.Portion withScores(Members.Portion portion) {
             List<Scored> scored = portion.members().stream()
                     .map(member -> new Scored(member.name(), 1))
                     .toList();
             return new Ranking.Portion(scored, portion.next());
-        }
-
-        @Override
-        public void require(List<byte[]> names) {
-            members.require(names);
-        }
-
-        @Override
-        public @Nullable Double score(byte[] member) {
-            return members.has(member) ? 1.0 : null;
-        }
-    }
-
-    private record OfSortedSet(Ranking ranking) implements Source {
-        @Override
-        public Ranking.Portion from(long place, int countMax) {
-            return ranking.from(place, countMax);
-        }
-
-        @Override
-        public void require(List<byte[]> members) {
-            ranking.require(members);
-        }
-
-        @Override
-        public @Nullable Double score(byte[] member) {
-            return ranking.score(member);
         }
     }
 
@@ -103,9 +78,9 @@ record ScoredSelection(Kind kind, Aggregate aggregate, double[] weights, List<Ke
     public Portion<Scored> next(Transaction transaction, int countMax) {
         List<Source> all =
                 sources.stream().map(key -> Source.of(transaction, key)).toList();
-        Ranking.Portion portion = all.get(index).from(place, countMax);
+        Ranking.Portion portion = all.get(index).from.apply(place, countMax);
         List<byte[]> members = portion.members().stream().map(Scored::member).toList();
-        for (int i = 0; i < all.size(); i++) if (i != index) all.get(i).require(members);
+        for (int i = 0; i < all.size(); i++) if (i != index) all.get(i).require.accept(members);
         List<Scored> selected = new ArrayList<>(members.size());
         for (Scored scored : portion.members()) {
             Double score = score(all, scored);
@@ -133,7 +108,7 @@ record ScoredSelection(Kind kind, Aggregate aggregate, double[] weights, List<Ke
         boolean isMet = false;
         for (int i = 0; i < all.size(); i++) {
             Double score =
-                    i == index ? Double.valueOf(scored.score()) : all.get(i).score(scored.member());
+                    i == index ? Double.valueOf(scored.score()) : all.get(i).score.apply(scored.member());
             boolean isLeftOut = switch (kind) {
                 case UNION -> score != null && i < index;
                 case INTER -> score == null;

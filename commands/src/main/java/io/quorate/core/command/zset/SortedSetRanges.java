@@ -28,7 +28,6 @@ import io.quorate.core.command.zset.ScoreRange.By;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyEvents;
 import io.quorate.core.store.Transaction;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Ranges of a sorted set, by rank, by score or by name: returned, counted, stored and removed.
@@ -38,16 +37,7 @@ public final class SortedSetRanges {
 
     private SortedSetRanges() {}
 
-    public static List<Command> commands(CommandLimits limits) {
-        List<Command> all = new ArrayList<>();
-        all.addAll(ranges(limits));
-        all.addAll(olderForms());
-        all.addAll(counted());
-        all.addAll(removed(limits));
-        return all;
-    }
-
-    private static List<Command> ranges(CommandLimits limits) {
+    static List<Command> ranges(CommandLimits limits) {
         return List.of(
                 reading("zrange", "1.2.0", COST, "Returns the members of a range.")
                         .arity(-4)
@@ -70,41 +60,25 @@ public final class SortedSetRanges {
                         .does(new Storing(limits)));
     }
 
-    private static List<Command> olderForms() {
+    static List<Command> olderForms() {
         return List.of(
-                older(
-                                "zrevrange",
-                                "1.2.0",
-                                "`ZRANGE` with the `REV` argument",
-                                "the members of a range of ranks, the last one first")
+                older("zrevrange", "1.2.0", "`REV` argument", "ranks, the last one first")
                         .syntax("key start stop [WITHSCORES]")
                         .examples("%zset 0 99 WITHSCORES")
                         .does(run -> RangeRequest.named("zrevrange", run).reply()),
-                older(
-                                "zrangebyscore",
-                                "1.0.5",
-                                "`ZRANGE` with the `BYSCORE` argument",
-                                "the members of a range of scores")
+                older("zrangebyscore", "1.0.5", "`BYSCORE` argument", "scores")
                         .syntax("key min max [WITHSCORES] [LIMIT offset count]")
                         .examples("%zset %number +inf LIMIT 0 10")
                         .does(run -> RangeRequest.named("zrangebyscore", run).reply()),
-                older(
-                                "zrevrangebyscore",
-                                "2.2.0",
-                                "`ZRANGE` with the `REV` and `BYSCORE` arguments",
-                                "the members of a range of scores, the last one first")
+                older("zrevrangebyscore", "2.2.0", "`REV` and `BYSCORE` arguments", "scores, the last one first")
                         .syntax("key max min [WITHSCORES] [LIMIT offset count]")
                         .examples("%zset %number -inf WITHSCORES LIMIT 0 10")
                         .does(run -> RangeRequest.named("zrevrangebyscore", run).reply()),
-                older("zrangebylex", "2.8.9", "`ZRANGE` with the `BYLEX` argument", "the members of a range of names")
+                older("zrangebylex", "2.8.9", "`BYLEX` argument", "names")
                         .syntax("key min max [LIMIT offset count]")
                         .examples("%lex [%member + LIMIT 0 10")
                         .does(run -> RangeRequest.named("zrangebylex", run).reply()),
-                older(
-                                "zrevrangebylex",
-                                "2.8.9",
-                                "`ZRANGE` with the `REV` and `BYLEX` arguments",
-                                "the members of a range of names, the last one first")
+                older("zrevrangebylex", "2.8.9", "`REV` and `BYLEX` arguments", "names, the last one first")
                         .syntax("key max min [LIMIT offset count]")
                         .examples("%lex (%member - LIMIT 0 10")
                         .does(run -> RangeRequest.named("zrevrangebylex", run).reply()));
@@ -119,14 +93,14 @@ public final class SortedSetRanges {
                 .summary(summary);
     }
 
-    private static Command.Declaration older(String name, String since, String replacedBy, String what) {
-        return reading(name, since, COST, "Returns " + what + ".")
+    private static Command.Declaration older(String name, String since, String options, String what) {
+        return reading(name, since, COST, "Returns the members of a range of " + what + ".")
                 .arity(-4)
-                .deprecated("6.2.0", replacedBy)
+                .deprecated("6.2.0", "`ZRANGE` with the " + options)
                 .leaderless(Way.RANGE);
     }
 
-    private static List<Command> counted() {
+    static List<Command> counted() {
         return List.of(
                 count("zcount", "2.0.0", "Counts the members in a range of scores.", By.SCORE),
                 count("zlexcount", "2.8.9", "Counts the members in a range of names.", By.NAME));
@@ -145,7 +119,7 @@ public final class SortedSetRanges {
                 });
     }
 
-    private static List<Command> removed(CommandLimits limits) {
+    static List<Command> removed(CommandLimits limits) {
         return List.of(
                 remove(limits, "zremrangebyrank", "2.0.0", "ranks", "key start stop", By.RANK),
                 remove(limits, "zremrangebyscore", "1.2.0", "scores", "key min max", By.SCORE),

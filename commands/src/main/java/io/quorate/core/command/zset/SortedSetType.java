@@ -32,7 +32,15 @@ public final class SortedSetType extends ValueType {
 
     @Override
     public List<List<Command>> commands(CommandLimits limits, Encodings encodings) {
-        return List.of(SortedSets.commands(), SortedSetRanges.commands(limits), SortedSetAlgebra.commands(limits));
+        return List.of(
+                SortedSets.writing(),
+                SortedSets.reading(),
+                BlockingSortedSetPops.commands(),
+                SortedSetRanges.ranges(limits),
+                SortedSetRanges.olderForms(),
+                SortedSetRanges.counted(),
+                SortedSetRanges.removed(limits),
+                SortedSetAlgebra.commands(limits));
     }
 
     @Override

@@ -46,14 +46,6 @@ import java.util.TreeSet;
 public final class SortedSets {
     private SortedSets() {}
 
-    public static List<Command> commands() {
-        List<Command> all = new ArrayList<>();
-        all.addAll(writing());
-        all.addAll(reading());
-        all.addAll(BlockingSortedSetPops.commands());
-        return all;
-    }
-
     static Command.Declaration named(String name) {
         return Command.named(name)
                 .group("sorted-set")
@@ -61,7 +53,7 @@ public final class SortedSets {
                 .collection(Head.SORTED_SET);
     }
 
-    private static List<Command> writing() {
+    static List<Command> writing() {
         return List.of(
                 named("zadd")
                         .arity(-4)
@@ -119,30 +111,27 @@ public final class SortedSets {
                         .announces(Events.of(SortedSets::announcePopFirst))
                         .needsLeader(Reason.SEVERAL)
                         .does(run -> popFirst(run, 1)),
-                pop("zpopmin", "Removes the members with the lowest scores from a sorted set and returns them.")
-                        .examples("%zset", "%zset %count")
-                        .announces(Events.ifResult(KeyEvents.Type.SORTED_SET, "zpopmin"))
-                        .needsLeader(Reason.NEWEST)
-                        .does(run -> pop(run, true)),
-                pop("zpopmax", "Removes the members with the highest scores from a sorted set and returns them.")
-                        .examples("%zset", "%zset %count")
-                        .announces(Events.ifResult(KeyEvents.Type.SORTED_SET, "zpopmax"))
-                        .needsLeader(Reason.NEWEST)
-                        .does(run -> pop(run, false)));
+                pop("zpopmin", true),
+                pop("zpopmax", false));
     }
 
-    private static Command.Declaration pop(String name, String summary) {
+    private static Command pop(String name, boolean isLowest) {
         return named(name)
                 .arity(-2)
                 .flags(WRITE, FAST)
                 .keys(KeyRange.one(1, RW, ACCESS, DELETE))
                 .since("5.0.0")
                 .complexity("O(M*log(N)) where N is the size of the sorted set and M that of what is taken")
-                .summary(summary)
-                .syntax("key [count]");
+                .summary("Removes the members with the " + (isLowest ? "lowest" : "highest")
+                        + " scores from a sorted set and returns them.")
+                .syntax("key [count]")
+                .examples("%zset", "%zset %count")
+                .announces(Events.ifResult(KeyEvents.Type.SORTED_SET, name))
+                .needsLeader(Reason.NEWEST)
+                .does(run -> pop(run, isLowest));
     }
 
-    private static List<Command> reading() {
+    static List<Command> reading() {
         return List.of(
                 named("zcard")
                         .arity(2)
@@ -366,7 +355,7 @@ public final class SortedSets {
         Key key = execution.key(1);
         Head head = execution.read(key, Head.SORTED_SET);
         if (head == null) return ElementCursor.nothing();
-        cursor.withOptions(execution, 3, _ -> 0);
+        cursor.readOptions(execution, Head.SORTED_SET);
         Ranking.Portion portion = new Ranking(execution.transaction(), key, head).from(cursor.place(), cursor.count());
         List<Reply> found = new ArrayList<>();
         for (Scored scored : portion.members()) {
