@@ -9,9 +9,6 @@ import org.jspecify.annotations.Nullable;
 /// frees the rest.
 @SuppressWarnings("ReferenceEquality") // a mark is only itself
 final class Census {
-    /// Most characters of a table's `__mode` that are looked at.
-    private static final int MODE_LENGTH_MAX = 64;
-
     /// The memory of a number in a table.
     static final int NUMBER_BYTES = 16;
 
@@ -42,15 +39,6 @@ final class Census {
 
     private boolean isReached(HeapObject object) {
         return object.mark == mark || object.mark == HeapObject.FROZEN;
-    }
-
-    /// The part of a `__mode` that counts. Many tables may share a long one.
-    String mode(LuaString mode) {
-        var start = new StringBuilder();
-        for (int i = 0; i < Math.min(mode.length(), MODE_LENGTH_MAX) && mode.bytes[i] != 0; i++) {
-            start.append((char) mode.bytes[i]);
-        }
-        return start.toString();
     }
 
     void sweepLater(Table table) {

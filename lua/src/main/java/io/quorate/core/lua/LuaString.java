@@ -65,7 +65,11 @@ public final class LuaString extends HeapObject implements Comparable<LuaString>
 
     /// The string for a message or a name: a character for each byte before the first zero, and at most 65,536.
     public String text() {
-        return new String(bytes, 0, lengthInC(Math.min(bytes.length, QUOTED_MAX)), ISO_8859_1);
+        return text(QUOTED_MAX);
+    }
+
+    String text(int lengthMax) {
+        return new String(bytes, 0, lengthInC(Math.min(bytes.length, lengthMax)), ISO_8859_1);
     }
 
     /// Lua's hash, over all bytes. It decides the order of a table's keys, on which programs have come to depend.

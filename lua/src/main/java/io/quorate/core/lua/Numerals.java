@@ -54,6 +54,10 @@ public final class Numerals {
         return c < 128 ? Character.digit(c, base) : -1;
     }
 
+    public static boolean isDigit(int c) {
+        return c >= '0' && c <= '9';
+    }
+
     /// Reads the longest number that begins at a place; null if none does.
     public static @Nullable Scanned scan(byte[] text, int from) {
         double sign = at(text, from) == '-' ? -1 : 1;

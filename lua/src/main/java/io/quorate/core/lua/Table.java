@@ -24,6 +24,9 @@ public final class Table extends Entity {
     /// Keys above 2 to the power of this never lie in the array.
     private static final int ARRAY_BITS_MAX = 26;
 
+    /// Most characters of a `__mode` that are looked at. Many tables may share a long one.
+    private static final int MODE_LENGTH_MAX = 64;
+
     /// Ends a chain; also the result of a search that finds nothing.
     private static final int NONE = -1;
 
@@ -414,7 +417,8 @@ public final class Table extends Entity {
     void showReferences(Census census) {
         census.foundVariable();
         census.reach(metatable);
-        String mode = metatable != null && metatable.get(MODE) instanceof LuaString text ? census.mode(text) : "";
+        String mode =
+                metatable != null && metatable.get(MODE) instanceof LuaString text ? text.text(MODE_LENGTH_MAX) : "";
         boolean hasWeakKeys = mode.contains("k");
         boolean hasWeakValues = mode.contains("v");
         boolean needsSweep = hasWeakKeys || hasWeakValues;

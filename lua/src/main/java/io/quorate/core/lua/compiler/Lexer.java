@@ -1,5 +1,7 @@
 package io.quorate.core.lua.compiler;
 
+import static io.quorate.core.lua.Numerals.isDigit;
+
 import io.quorate.core.lua.Buffer;
 import io.quorate.core.lua.Lua;
 import io.quorate.core.lua.LuaError;
@@ -130,10 +132,6 @@ final class Lexer {
 
     private int at(int offset) {
         return next + offset < source.length ? source[next + offset] & 0xFF : END;
-    }
-
-    private static boolean isDigit(int c) {
-        return c >= '0' && c <= '9';
     }
 
     private static boolean isOfName(int c) {

@@ -64,10 +64,7 @@ final class MathLibrary {
                 .function("max", call -> extreme(call, 1))
                 .function("min", call -> extreme(call, -1))
                 .function("modf", MathLibrary::wholeAndFraction)
-                .function("pow", call -> {
-                    double exponent = call.number(2);
-                    return call.result(Op.calculate(Op.POWER, call.number(1), exponent));
-                })
+                .function("pow", binary((base, exponent) -> Op.calculate(Op.POWER, base, exponent)))
                 .function("rad", call -> call.result(call.number(1) * RADIANS_PER_DEGREE))
                 .function("random", MathLibrary::random)
                 .function("randomseed", call -> {

@@ -1,5 +1,7 @@
 package io.quorate.core.lua.library;
 
+import static io.quorate.core.lua.Numerals.isDigit;
+
 import io.quorate.core.lua.Buffer;
 import io.quorate.core.lua.Lua;
 import io.quorate.core.lua.LuaString;
@@ -312,10 +314,6 @@ final class PatternSearch {
             if (isIn) return !isNegated;
         }
         return isNegated;
-    }
-
-    private static boolean isDigit(int c) {
-        return c >= '0' && c <= '9';
     }
 
     private static boolean isLetter(int c) {

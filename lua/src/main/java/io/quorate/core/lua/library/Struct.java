@@ -1,5 +1,7 @@
 package io.quorate.core.lua.library;
 
+import static io.quorate.core.lua.Numerals.isDigit;
+
 import io.quorate.core.lua.Buffer;
 import io.quorate.core.lua.Call;
 import io.quorate.core.lua.Lua;
@@ -77,10 +79,6 @@ final class Struct {
                 if (value > Integer.MAX_VALUE) throw call.lua().error("integral size overflow");
             }
             return (int) value;
-        }
-
-        private static boolean isDigit(byte b) {
-            return b >= '0' && b <= '9';
         }
 
         /// Bytes to leave out before the value.
