@@ -22,8 +22,10 @@ record CacheAudit(SortedMap<RowKey, byte[]> applied, Overlay overlay) {
     ///
     /// @param found with their values or the prefixes of these
     void checkRows(RowKey from, RowKey to, long skipped, int countMax, List<Page.Row> found) {
-        List<Map.Entry<RowKey, byte[]>> rows =
-                newest(from, to).entrySet().stream().skip(skipped).limit(countMax).toList();
+        List<Map.Entry<RowKey, byte[]>> rows = newest(from, to).entrySet().stream()
+                .skip(skipped)
+                .limit(countMax)
+                .toList();
         if (found.size() != rows.size()) throw wrong(from, found.size() + " rows instead of " + rows.size());
         for (int i = 0; i < rows.size(); i++) {
             Page.Row row = found.get(i);

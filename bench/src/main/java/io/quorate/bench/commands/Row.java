@@ -10,7 +10,6 @@ import io.quorate.bench.load.Request;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Example;
 import io.quorate.core.command.Example.Placeholder;
-import io.quorate.core.rdb.Dump;
 import io.quorate.core.rdb.DumpWriter;
 import io.quorate.core.script.Script;
 import java.util.ArrayList;
@@ -261,7 +260,7 @@ record Row(Command command, String example, int size, Keys keys, List<String> mi
         byte[] value = Originals.text(size, 1).getBytes(ISO_8859_1);
         DumpWriter writer = DumpWriter.string(value.length);
         writer.put(value);
-        return new String(Dump.payloadOf(writer.end(), Dump.VERSION), ISO_8859_1);
+        return new String(writer.end().toByteArray(), ISO_8859_1);
     }
 
     private static Argument literal(Object text) {

@@ -289,7 +289,9 @@ public final class Account {
     /// The reply of `ACL GETUSER`.
     public Reply details() {
         NamedValues values = new NamedValues()
-                .with("flags", new Reply.Members(flags().stream().map(Reply::bulk).toList()))
+                .with(
+                        "flags",
+                        new Reply.Members(flags().stream().map(Reply::bulk).toList()))
                 .with("passwords", Reply.bulks(bytesOf(hashes)));
         List<Reply> others = Stream.of(selectors)
                 .skip(1)

@@ -208,7 +208,8 @@ public final class Planning implements Course {
         }
         if (cut == null && replies.isEmpty()) {
             // Any leader takes the cut. It knows which partitions there are.
-            Layout.Area any = known.areas().stream().filter(this::isAsked).findFirst().orElseThrow();
+            Layout.Area any =
+                    known.areas().stream().filter(this::isAsked).findFirst().orElseThrow();
             byte[][] request = {ascii(CUT), ascii(Long.toString(index))};
             return new Step.Ask(List.of(new Part(any.partition(), request)));
         }

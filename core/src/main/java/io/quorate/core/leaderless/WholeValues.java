@@ -51,7 +51,8 @@ record WholeValues(Trial trial, OneCell strings) {
 
     private void read(Request request) {
         request.readRows(
-                rowsOf(request), cells -> request.answer(trial(request, cells::get).reply()));
+                rowsOf(request),
+                cells -> request.answer(trial(request, cells::get).reply()));
     }
 
     /// Answers a question about keys, whatever their values.

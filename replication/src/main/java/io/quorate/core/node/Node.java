@@ -28,7 +28,6 @@ import io.quorate.core.node.transport.ControlMessage;
 import io.quorate.core.node.transport.Detours;
 import io.quorate.core.node.transport.NodeEnv;
 import io.quorate.core.node.transport.ShardNumber;
-import io.quorate.core.rpc.PeerService;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.OrderedStore;

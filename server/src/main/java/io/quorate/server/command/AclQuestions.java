@@ -8,6 +8,7 @@ import io.quorate.core.command.Command.Category;
 import io.quorate.core.command.CommandTable;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.NamedValues;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.request.Invocation;
@@ -122,17 +123,17 @@ record AclQuestions(Host host) {
 
     private static Reply describe(DenialLog.Entry entry, long nowMillis) {
         DenialLog.Event event = entry.event();
-        return new Fields()
-                .add("count", entry.count())
-                .add("reason", event.reason())
-                .add("context", event.context())
-                .add("object", Reply.bulk(event.object()))
-                .add("username", event.user())
-                .add("age-seconds", new Reply.Real((nowMillis - entry.lastMillis()) / 1_000.0))
-                .add("client-info", entry.client())
-                .add("entry-id", entry.id())
-                .add("timestamp-created", entry.firstMillis())
-                .add("timestamp-last-updated", entry.lastMillis())
+        return new NamedValues()
+                .with("count", entry.count())
+                .with("reason", event.reason())
+                .with("context", event.context())
+                .with("object", Reply.bulk(event.object()))
+                .with("username", event.user())
+                .with("age-seconds", new Reply.Real((nowMillis - entry.lastMillis()) / 1_000.0))
+                .with("client-info", entry.client())
+                .with("entry-id", entry.id())
+                .with("timestamp-created", entry.firstMillis())
+                .with("timestamp-last-updated", entry.lastMillis())
                 .reply();
     }
 

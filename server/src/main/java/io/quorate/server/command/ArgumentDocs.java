@@ -1,5 +1,6 @@
 package io.quorate.server.command;
 
+import io.quorate.core.command.NamedValues;
 import io.quorate.core.command.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,17 +46,17 @@ record ArgumentDocs(
     }
 
     private Reply reply() {
-        var fields = new Fields();
-        fields.add("name", name);
-        fields.add("type", type);
-        if (range >= 0) fields.add("key_spec_index", range);
-        if (!token.isEmpty()) fields.add("token", token);
+        var fields = new NamedValues();
+        fields.with("name", name);
+        fields.with("type", type);
+        if (range >= 0) fields.with("key_spec_index", range);
+        if (!token.isEmpty()) fields.with("token", token);
         List<Reply> flags = new ArrayList<>(3);
         if (isOptional) flags.add(new Reply.Simple("optional"));
         if (isMultiple) flags.add(new Reply.Simple("multiple"));
         if (isTokenRepeated) flags.add(new Reply.Simple("multiple_token"));
-        if (!flags.isEmpty()) fields.add("flags", new Reply.Members(flags));
-        if (!parts.isEmpty()) fields.add("arguments", reply(parts));
+        if (!flags.isEmpty()) fields.with("flags", new Reply.Members(flags));
+        if (!parts.isEmpty()) fields.with("arguments", reply(parts));
         return fields.reply();
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.server.command;
 
 import io.quorate.core.clocks.ClockTable;
+import io.quorate.core.command.NamedValues;
 import io.quorate.core.command.Reply;
 import io.quorate.core.identity.NodeId;
 import io.quorate.core.membership.ClockReading;
@@ -33,16 +34,16 @@ final class ClocksReply {
     }
 
     Reply reply() {
-        return new Fields()
-                .add(
+        return new NamedValues()
+                .with(
                         "findings",
                         Reply.array(findings().stream().map(Reply::bulk).toList()))
-                .add("max-clock-skew-ms", allowedMillis)
-                .add("nodes", named(_ -> true))
-                .add("probably-wrong", named(wrong::contains))
-                .add("silent", named(table::isSilent))
-                .add("older", Reply.EMPTY_ARRAY)
-                .add("offsets", offsets())
+                .with("max-clock-skew-ms", allowedMillis)
+                .with("nodes", named(_ -> true))
+                .with("probably-wrong", named(wrong::contains))
+                .with("silent", named(table::isSilent))
+                .with("older", Reply.EMPTY_ARRAY)
+                .with("offsets", offsets())
                 .reply();
     }
 
@@ -65,13 +66,13 @@ final class ClocksReply {
 
     private Reply offset(NodeId from, NodeId to, ClockReading reading) {
         Optional<ClockReading.Drift> drift = reading.drift();
-        return new Fields()
-                .add("from", names.apply(from))
-                .add("to", names.apply(to))
-                .add("offset-us", reading.offsetMicros())
-                .add("error-us", reading.errorMicros())
-                .add("drift-ppm", drift.map(its -> Reply.integer(its.ppm())).orElse(Reply.NULL))
-                .add(
+        return new NamedValues()
+                .with("from", names.apply(from))
+                .with("to", names.apply(to))
+                .with("offset-us", reading.offsetMicros())
+                .with("error-us", reading.errorMicros())
+                .with("drift-ppm", drift.map(its -> Reply.integer(its.ppm())).orElse(Reply.NULL))
+                .with(
                         "drift-error-ppm",
                         drift.map(its -> Reply.integer(its.errorPpm())).orElse(Reply.NULL))
                 .reply();

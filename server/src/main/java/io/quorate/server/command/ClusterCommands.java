@@ -9,6 +9,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.HelpText;
+import io.quorate.core.command.NamedValues;
 import io.quorate.core.command.Reach;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -310,21 +311,21 @@ record ClusterCommands(Host host) {
                 slots.add(Reply.integer(run.last()));
             }
             String address = place.addresses().direct().host();
-            Fields fields = new Fields().add("id", place.id());
+            NamedValues fields = new NamedValues().with("id", place.id());
             for (boolean isTls : new boolean[] {false, true}) {
                 place.addresses()
                         .forClusterClients(isTls)
-                        .ifPresent(direct -> fields.add(isTls ? "tls-port" : "port", direct.port()));
+                        .ifPresent(direct -> fields.with(isTls ? "tls-port" : "port", direct.port()));
             }
-            Reply node = fields.add("ip", address)
-                    .add("endpoint", address)
-                    .add("role", "master")
-                    .add("replication-offset", 0)
-                    .add("health", topology.suspects(place) ? "fail" : "online")
+            Reply node = fields.with("ip", address)
+                    .with("endpoint", address)
+                    .with("role", "master")
+                    .with("replication-offset", 0)
+                    .with("health", topology.suspects(place) ? "fail" : "online")
                     .reply();
-            all.add(new Fields()
-                    .add("slots", Reply.array(slots))
-                    .add("nodes", Reply.array(List.of(node)))
+            all.add(new NamedValues()
+                    .with("slots", Reply.array(slots))
+                    .with("nodes", Reply.array(List.of(node)))
                     .reply());
         }
         return Reply.array(all);
@@ -370,13 +371,13 @@ record ClusterCommands(Host host) {
     }
 
     private static Reply link(String direction, Place place, Instant since, long waitingBytes) {
-        return new Fields()
-                .add("direction", direction)
-                .add("node", place.id())
-                .add("create-time", since.toEpochMilli())
-                .add("events", direction.equals("to") ? "w" : "r")
-                .add("send-buffer-allocated", waitingBytes)
-                .add("send-buffer-used", waitingBytes)
+        return new NamedValues()
+                .with("direction", direction)
+                .with("node", place.id())
+                .with("create-time", since.toEpochMilli())
+                .with("events", direction.equals("to") ? "w" : "r")
+                .with("send-buffer-allocated", waitingBytes)
+                .with("send-buffer-used", waitingBytes)
                 .reply();
     }
 

@@ -3,6 +3,7 @@ package io.quorate.server.command;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandDocs;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.NamedValues;
 import io.quorate.core.command.Reply;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,48 +50,52 @@ final class CommandEntry {
     }
 
     private static Reply keySpecification(KeyRange range) {
-        var parts = new Fields();
-        if (!range.notes().isEmpty()) parts.add("notes", range.notes());
-        parts.add("flags", uses(range.uses()));
+        var parts = new NamedValues();
+        if (!range.notes().isEmpty()) parts.with("notes", range.notes());
+        parts.with("flags", uses(range.uses()));
         switch (range.search()) {
             case KeyRange.Search.Regular _ -> {
-                parts.add("begin_search", atIndex(range.first()));
+                parts.with("begin_search", atIndex(range.first()));
                 // The last key's position is relative to the first one, unless it counts from the end.
                 long last = range.last() < 0 ? range.last() : range.last() - range.first();
-                parts.add("find_keys", inRange(last, range.step(), 0));
+                parts.with("find_keys", inRange(last, range.step(), 0));
             }
             case KeyRange.Search.Counted(int countPlace) -> {
-                parts.add("begin_search", atIndex(countPlace));
-                Fields count = new Fields()
-                        .add("keynumidx", 0)
-                        .add("firstkey", range.first() - countPlace)
-                        .add("keystep", range.step());
-                parts.add("find_keys", typed("keynum", count));
+                parts.with("begin_search", atIndex(countPlace));
+                NamedValues count = new NamedValues()
+                        .with("keynumidx", 0)
+                        .with("firstkey", range.first() - countPlace)
+                        .with("keystep", range.step());
+                parts.with("find_keys", typed("keynum", count));
             }
             case KeyRange.Search.Keyword(String word, int from, int part) -> {
-                Fields where = new Fields().add("keyword", word).add("startfrom", from);
-                parts.add("begin_search", typed("keyword", where));
-                parts.add("find_keys", inRange(part == 0 ? 0 : -1, 1, part));
+                NamedValues where = new NamedValues().with("keyword", word).with("startfrom", from);
+                parts.with("begin_search", typed("keyword", where));
+                parts.with("find_keys", inRange(part == 0 ? 0 : -1, 1, part));
             }
             case KeyRange.Search.Behind _, KeyRange.Search.Formed _ -> {
-                parts.add("begin_search", typed("unknown", new Fields()));
-                parts.add("find_keys", typed("unknown", new Fields()));
+                parts.with("begin_search", typed("unknown", new NamedValues()));
+                parts.with("find_keys", typed("unknown", new NamedValues()));
             }
         }
         return parts.reply();
     }
 
     private static Reply atIndex(int place) {
-        return typed("index", new Fields().add("index", place));
+        return typed("index", new NamedValues().with("index", place));
     }
 
     private static Reply inRange(long last, int step, int limit) {
         return typed(
-                "range", new Fields().add("lastkey", last).add("keystep", step).add("limit", limit));
+                "range",
+                new NamedValues().with("lastkey", last).with("keystep", step).with("limit", limit));
     }
 
-    private static Reply typed(String type, Fields specification) {
-        return new Fields().add("type", type).add("spec", specification.reply()).reply();
+    private static Reply typed(String type, NamedValues specification) {
+        return new NamedValues()
+                .with("type", type)
+                .with("spec", specification.reply())
+                .reply();
     }
 
     /// The ways in which a command uses its keys, as a set of words.
@@ -101,21 +106,21 @@ final class CommandEntry {
     /// A command's name, followed by its documentation.
     static List<Reply> docs(Command command) {
         CommandDocs docs = command.docs();
-        var parts = new Fields();
-        parts.add("summary", docs.summary());
-        parts.add("since", docs.since());
-        parts.add("group", docs.group());
-        parts.add("complexity", docs.complexity());
+        var parts = new NamedValues();
+        parts.with("summary", docs.summary());
+        parts.with("since", docs.since());
+        parts.with("group", docs.group());
+        parts.with("complexity", docs.complexity());
         docs.deprecation().ifPresent(deprecation -> {
-            parts.add("doc_flags", words(List.of("deprecated")));
-            parts.add("deprecated_since", deprecation.since());
-            parts.add("replaced_by", deprecation.replacedBy());
+            parts.with("doc_flags", words(List.of("deprecated")));
+            parts.with("deprecated_since", deprecation.since());
+            parts.with("replaced_by", deprecation.replacedBy());
         });
         List<ArgumentDocs> arguments = ArgumentDocs.parse(docs.syntax());
-        if (!arguments.isEmpty()) parts.add("arguments", ArgumentDocs.reply(arguments));
+        if (!arguments.isEmpty()) parts.with("arguments", ArgumentDocs.reply(arguments));
         List<Reply> subcommands = new ArrayList<>();
         for (Command sub : listed(command.subcommands())) subcommands.addAll(docs(sub));
-        if (!subcommands.isEmpty()) parts.add("subcommands", new Reply.Pairs(subcommands));
+        if (!subcommands.isEmpty()) parts.with("subcommands", new Reply.Pairs(subcommands));
         return List.of(Reply.bulk(command.name()), parts.reply());
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.server.command;
 
+import io.quorate.core.command.NamedValues;
 import io.quorate.core.command.Reply;
 import io.quorate.server.config.Configuration;
 import io.quorate.server.config.Keys;
@@ -12,17 +13,17 @@ final class Greeting {
     /// @param protocol protocol version of the connection from now on
     /// @param mode `standalone`, `cluster` or `sentinel`, by which clients choose how to send requests
     static Reply of(long id, int protocol, String mode, Facts node) {
-        var facts = new Fields();
-        facts.add("server", "redis");
-        facts.add("version", ConnectionCommands.REDIS_VERSION);
-        facts.add("proto", protocol);
-        facts.add("id", id);
-        facts.add("mode", mode);
-        facts.add("role", "master");
-        facts.add("modules", Reply.EMPTY_ARRAY);
+        var facts = new NamedValues();
+        facts.with("server", "redis");
+        facts.with("version", ConnectionCommands.REDIS_VERSION);
+        facts.with("proto", protocol);
+        facts.with("id", id);
+        facts.with("mode", mode);
+        facts.with("role", "master");
+        facts.with("modules", Reply.EMPTY_ARRAY);
         String zone = availabilityZone(node.ports().configuration());
-        if (!zone.isEmpty()) facts.add("availability_zone", zone);
-        facts.add("quorate", node.version());
+        if (!zone.isEmpty()) facts.with("availability_zone", zone);
+        facts.with("quorate", node.version());
         return facts.reply();
     }
 

@@ -9,6 +9,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.HelpText;
+import io.quorate.core.command.NamedValues;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.time.LatencyBuckets;
@@ -156,9 +157,9 @@ record LatencyCommands(Host host) {
             buckets.add(Reply.integer(LatencyBuckets.upperMicros(bucket)));
             buckets.add(Reply.integer(seen));
         }
-        return new Fields()
-                .add("calls", latency.count())
-                .add("histogram_usec", new Reply.Pairs(buckets))
+        return new NamedValues()
+                .with("calls", latency.count())
+                .with("histogram_usec", new Reply.Pairs(buckets))
                 .reply();
     }
 }

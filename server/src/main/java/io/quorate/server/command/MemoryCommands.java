@@ -10,6 +10,7 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.HelpText;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Leaderless.Way;
+import io.quorate.core.command.NamedValues;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.partition.KeyCounts;
@@ -82,20 +83,20 @@ record MemoryCommands(Host host) {
         long keyCount = IntStream.range(0, RowKey.DATABASES_MAX)
                 .mapToLong(counts::keysIn)
                 .sum();
-        var fields = new Fields();
-        fields.add("peak.allocated", use.peakBytes());
-        fields.add("total.allocated", use.usedBytes());
+        var fields = new NamedValues();
+        fields.with("peak.allocated", use.peakBytes());
+        fields.with("total.allocated", use.usedBytes());
         for (String name : List.of("startup.allocated", "replication.backlog", "clients.slaves", "aof.buffer"))
-            fields.add(name, 0);
-        fields.add("clients.normal", all.ofClients(Clients::heldBytes));
-        fields.add("overhead.total", use.usedBytes() - use.datasetBytes());
-        fields.add("keys.count", keyCount);
-        fields.add("keys.bytes-per-key", keyCount == 0 ? 0 : use.usedBytes() / keyCount);
-        fields.add("dataset.bytes", use.datasetBytes());
-        fields.add("dataset.percentage", percentage(use.datasetBytes(), use.usedBytes()));
-        fields.add("peak.percentage", percentage(use.usedBytes(), use.peakBytes()));
-        fields.add("fragmentation", new Reply.Real(use.fragmentation()));
-        fields.add("fragmentation.bytes", use.residentBytes() - use.processBytes());
+            fields.with(name, 0);
+        fields.with("clients.normal", all.ofClients(Clients::heldBytes));
+        fields.with("overhead.total", use.usedBytes() - use.datasetBytes());
+        fields.with("keys.count", keyCount);
+        fields.with("keys.bytes-per-key", keyCount == 0 ? 0 : use.usedBytes() / keyCount);
+        fields.with("dataset.bytes", use.datasetBytes());
+        fields.with("dataset.percentage", percentage(use.datasetBytes(), use.usedBytes()));
+        fields.with("peak.percentage", percentage(use.usedBytes(), use.peakBytes()));
+        fields.with("fragmentation", new Reply.Real(use.fragmentation()));
+        fields.with("fragmentation.bytes", use.residentBytes() - use.processBytes());
         return fields.reply();
     }
 

@@ -7,6 +7,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.HelpText;
+import io.quorate.core.command.NamedValues;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.metadata.Addresses.Endpoint;
@@ -163,9 +164,9 @@ record SentinelCommands(Host host) {
     private Reply master(Execution execution, String name) {
         int otherCount = others(execution).size();
         return state(name, master(execution), "master")
-                .add("num-slaves", "0")
-                .add("num-other-sentinels", Integer.toString(otherCount))
-                .add("quorum", Integer.toString((otherCount + 1) / 2 + 1))
+                .with("num-slaves", "0")
+                .with("num-other-sentinels", Integer.toString(otherCount))
+                .with("quorum", Integer.toString((otherCount + 1) / 2 + 1))
                 .reply();
     }
 
@@ -181,14 +182,14 @@ record SentinelCommands(Host host) {
                 .toList());
     }
 
-    private static Fields state(String name, Server server, String role) {
-        return new Fields()
-                .add("name", name)
-                .add("ip", server.address().host())
-                .add("port", Integer.toString(server.address().port()))
-                .add("runid", server.id())
-                .add("flags", server.isDown() ? "s_down," + role + ",disconnected" : role)
-                .add("role-reported", role);
+    private static NamedValues state(String name, Server server, String role) {
+        return new NamedValues()
+                .with("name", name)
+                .with("ip", server.address().host())
+                .with("port", Integer.toString(server.address().port()))
+                .with("runid", server.id())
+                .with("flags", server.isDown() ? "s_down," + role + ",disconnected" : role)
+                .with("role-reported", role);
     }
 
     private Reply checkQuorum(Execution execution) {

@@ -4,6 +4,7 @@ import io.quorate.core.clients.Redirections;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.NamedValues;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.runtime.WholeCluster;
@@ -213,10 +214,10 @@ record TrackingCommands(Host host) {
             if (cache.isRedirectionBroken()) flags.add("broken_redirect");
         }
         Function<String, Reply> word = Reply::bulk;
-        return new Fields()
-                .add("flags", new Reply.Members(flags.stream().map(word).toList()))
-                .add("redirect", mode == null ? -1 : mode.redirection())
-                .add("prefixes", mode == null ? Reply.EMPTY_ARRAY : Reply.bulks(mode.prefixes()))
+        return new NamedValues()
+                .with("flags", new Reply.Members(flags.stream().map(word).toList()))
+                .with("redirect", mode == null ? -1 : mode.redirection())
+                .with("prefixes", mode == null ? Reply.EMPTY_ARRAY : Reply.bulks(mode.prefixes()))
                 .reply();
     }
 }

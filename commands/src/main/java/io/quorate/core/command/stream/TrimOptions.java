@@ -106,8 +106,8 @@ final class TrimOptions {
     private void takeOnce(byte[] producer, byte @Nullable [] token) {
         if (once != null) throw new Refusal("ERR syntax error, IDMP/IDMPAUTO specified multiple times");
         if (producer.length == 0)
-            throw new Refusal("ERR syntax error, " + (token == null ? "IDMPAUTO" : "IDMP")
-                    + " requires a non-empty producer ID");
+            throw new Refusal(
+                    "ERR syntax error, " + (token == null ? "IDMPAUTO" : "IDMP") + " requires a non-empty producer ID");
         if (token != null && token.length == 0)
             throw new Refusal("ERR syntax error, IDMP requires a non-empty idempotent ID");
         if (producer.length > ONCE_BYTES_MAX || token != null && token.length > ONCE_BYTES_MAX)

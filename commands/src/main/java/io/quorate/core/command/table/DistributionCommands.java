@@ -72,8 +72,8 @@ record DistributionCommands(Supplier<TableCatalog> catalog, Function<String, Tab
     }
 
     private Reply survey(Execution execution, String table, Function<Distribution.View, Reply> shown) {
-        return execution.later(
-                reply -> catalog.get().distribution().survey(table, view -> reply.complete(() -> shown.apply(view))));
+        return execution.later(reply ->
+                catalog.get().distribution().survey(table, view -> reply.complete(() -> shown.apply(view))));
     }
 
     private Table tableOf(Execution execution) {
@@ -100,7 +100,9 @@ record DistributionCommands(Supplier<TableCatalog> catalog, Function<String, Tab
                 .with("first-slot", span.firstSlot())
                 .with("last-slot", part.lastSlot())
                 .with("leader", part.leader().map(Reply::bulk).orElse(Reply.NULL))
-                .with("replicas", Reply.array(part.replicas().stream().map(Reply::bulk).toList()))
+                .with(
+                        "replicas",
+                        Reply.array(part.replicas().stream().map(Reply::bulk).toList()))
                 .with("keys", figure.apply(LoadReport.Led::keyCount))
                 .with("bytes", figure.apply(LoadReport.Led::bytes))
                 .with("requests-per-second", figure.apply(LoadReport.Led::rate))

@@ -181,7 +181,8 @@ record GatherCommands(Supplier<TableCatalog> catalog, Function<String, Table> fi
                     .orElse(null);
             if (keys == null || !listed.add(table.placement())) continue;
             prefixesOf(keys).forEach((prefix, origin) -> {
-                Table owner = namedBy(prefix).filter(its -> isBeside(table, its)).orElse(table);
+                Table owner =
+                        namedBy(prefix).filter(its -> isBeside(table, its)).orElse(table);
                 all.add(new NamedValues()
                         .with("table", owner.name())
                         .with("prefix", KeySpan.bytes(prefix))

@@ -301,8 +301,8 @@ public final class TableCommands {
     }
 
     private Reply define(Execution execution, Definition definition) {
-        return execution.later(
-                reply -> catalog.get().define(definition, outcome -> reply.complete(() -> replyTo(outcome))));
+        return execution.later(reply ->
+                catalog.get().define(definition, outcome -> reply.complete(() -> replyTo(outcome))));
     }
 
     public static Reply replyTo(TableCatalog.Outcome outcome) {

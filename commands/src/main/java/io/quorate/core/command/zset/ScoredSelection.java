@@ -107,8 +107,9 @@ record ScoredSelection(Kind kind, Aggregate aggregate, double[] weights, List<Ke
         double sum = 0;
         boolean isMet = false;
         for (int i = 0; i < all.size(); i++) {
-            Double score =
-                    i == index ? Double.valueOf(scored.score()) : all.get(i).score.apply(scored.member());
+            Double score = i == index
+                    ? Double.valueOf(scored.score())
+                    : all.get(i).score.apply(scored.member());
             boolean isLeftOut = switch (kind) {
                 case UNION -> score != null && i < index;
                 case INTER -> score == null;

@@ -252,9 +252,8 @@ public record TableEntry(
                 source.getOneOf(Phase.values()),
                 new TreeSet<>(Fields.list(source, 1, Fields::smallNumber)));
         List<KeyScope> scopes = entry.isTask() ? Fields.list(source, 1, KeyScope::decode) : List.of();
-        SortedMap<Integer, Integer> moved = entry.isRelocating()
-                ? Fields.map(source, 2, Fields::smallNumber, Fields::smallNumber)
-                : entry.moved;
+        SortedMap<Integer, Integer> moved =
+                entry.isRelocating() ? Fields.map(source, 2, Fields::smallNumber, Fields::smallNumber) : entry.moved;
         return new TableEntry(
                 entry.table, entry.former, entry.version, entry.wish, entry.phase, entry.open, moved, scopes);
     }

@@ -226,7 +226,8 @@ public final class ControlCodec {
     }
 
     private static SortedMap<Integer, Long> ends(ByteSource source) {
-        return Fields.map(source, END_BYTES_MIN, from -> PartitionId.decode(from).code(), Fields::natural);
+        return Fields.map(
+                source, END_BYTES_MIN, from -> PartitionId.decode(from).code(), Fields::natural);
     }
 
     private static SortedSet<Position> positions(ByteSource source) {
