@@ -31,17 +31,10 @@ public record EachPartition(byte[][] arguments, List<Layout.Area> areas, boolean
                     .toList());
         }
         List<Reply> errors = HalfWay.firstError(replies);
-        if (errors.isEmpty()) return new Step.Answer(isWrite ? Reply.OK : sum(replies));
+        if (errors.isEmpty()) return new Step.Answer(isWrite ? Reply.OK : Sums.of(replies));
         if (!isWrite) return new Step.Answer(errors.getFirst());
         List<List<String>> names =
                 areas.stream().map(area -> List.of(area.name())).toList();
         return new Step.Answer(HalfWay.of(Errors.quoted(arguments[0]), names, replies));
-    }
-
-    /// @param replies numbers only
-    static Reply sum(List<Reply> replies) {
-        long sum = 0;
-        for (Reply reply : replies) sum += ((Reply.Int) reply).value();
-        return Reply.integer(sum);
     }
 }

@@ -73,7 +73,7 @@ public final class KeysApart implements Course {
     private Reply together(List<Reply> replies) {
         List<Reply> errors = HalfWay.firstError(replies);
         if (!errors.isEmpty()) return isWrite ? halfWay(replies) : errors.getFirst();
-        return isCount ? EachPartition.sum(replies) : inOrder(replies);
+        return isCount ? Sums.of(replies) : inOrder(replies);
     }
 
     private Reply inOrder(List<Reply> replies) {
