@@ -138,6 +138,9 @@ final class RegionProbes implements ClusterWorkload {
     /// A distant node gets its vote while the leader is never idle.
     private void addDistantVoter() {
         if (!probes.create("busy n=3 leader-region=eu survive=zone partition=one")) return;
+        // Each append that overtakes another costs a round trip, so no distant node keeps up unless links keep their
+        // order, as TCP does.
+        run.fleet().network().endReordering();
         alterBusy();
         long untilNanos = run.nowNanos() + BUSY_NANOS_MAX;
         while (run.isClean() && probes.partitions("busy").getFirst().current().size() < 4) {

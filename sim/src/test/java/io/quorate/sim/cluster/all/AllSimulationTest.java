@@ -69,6 +69,13 @@ class AllSimulationTest {
                 .isEmpty();
     }
 
+    /// The network reorders frames even in the calm, and a distant node is to get its vote under load.
+    @Test
+    @Tag("seeds")
+    void aDistantVoterIsAddedOverLinksThatKeepTheirOrder() {
+        assertThat(AllSimulation.PLAN.run(8299948477573965983L).violation()).isEmpty();
+    }
+
     @Test
     @Tag("seeds")
     void aMachineThatJoinsInTheCalmHasSoundDisks() {
