@@ -52,7 +52,7 @@ record WholeValues(Trial trial, OneCell strings) {
     private void read(Request request) {
         request.readRows(
                 rowsOf(request),
-                cells -> request.answer(trial(request, cells::get).reply()));
+                cells -> request.answer(trial(request, row -> cells.get(row)).reply()));
     }
 
     /// Answers a question about keys, whatever their values.
