@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -53,7 +52,17 @@ final class Round {
     /// Lowers T to the slowest clock of the others, which then need not refuse it. T stays above that of every earlier
     /// round, because each replica has promised that one.
     void followSlowest(Runnable then) {
-        ask(others(), _ -> new Ask.Now(), Reply.Time.class, (_, theirs) -> time = Math.min(time, theirs.time()), then);
+        inTurn(
+                others(),
+                (node, next) -> site.ask(node, new Ask.Now(), reply -> {
+                    if (reply.isPresent() && reply.get() instanceof Reply.Time(long theirs)) {
+                        time = Math.min(time, theirs);
+                        next.run();
+                    } else {
+                        fail(reply);
+                    }
+                }),
+                then);
     }
 
     /// Has all replicas promise to stamp every later write above T. This node is the last: if its clock is wrong, the
@@ -61,8 +70,17 @@ final class Round {
     void promise(Runnable then) {
         List<NodeId> ownLast = new ArrayList<>(others());
         ownLast.add(site.node());
-        BiConsumer<NodeId, Reply.Promised> onPromise = (node, promised) -> starts.put(node, promised.start());
-        ask(ownLast, _ -> new Ask.Floor(time), Reply.Promised.class, onPromise, then);
+        inTurn(
+                ownLast,
+                (node, next) -> site.ask(node, new Ask.Floor(time), reply -> {
+                    if (reply.isPresent() && reply.get() instanceof Reply.Promised(long start)) {
+                        starts.put(node, start);
+                        next.run();
+                    } else {
+                        fail(reply);
+                    }
+                }),
+                then);
     }
 
     /// Gives all replicas the rows that any of them has now, and has them sync. The rows are compared twice: after the
@@ -73,7 +91,13 @@ final class Round {
 
     /// Waits for the clients' writes that replicas have under way, which [#forget] would refuse.
     void awaitWrites(Runnable then) {
-        ask(nodes, _ -> new Ask.Now(), Reply.Time.class, (_, _) -> {}, then);
+        inTurn(
+                nodes,
+                (node, next) -> site.ask(node, new Ask.Now(), reply -> {
+                    if (reply.isPresent() && reply.get() instanceof Reply.Time) next.run();
+                    else fail(reply);
+                }),
+                then);
     }
 
     /// Has all replicas forget the removals up to T, and refuse rows that were sent before [#share].
@@ -86,21 +110,13 @@ final class Round {
     }
 
     private void each(Function<NodeId, Ask> ask, Runnable then) {
-        ask(nodes, ask, Reply.Done.class, (_, _) -> {}, then);
-    }
-
-    /// Asks replicas in turn. The round fails at the first reply that is not of the expected kind.
-    private <R extends Reply> void ask(
-            List<NodeId> asked, Function<NodeId, Ask> ask, Class<R> kind, BiConsumer<NodeId, R> taken, Runnable then) {
-        Visit visit = (node, next) -> site.ask(node, ask.apply(node), reply -> {
-            if (reply.isPresent() && kind.isInstance(reply.get())) {
-                taken.accept(node, kind.cast(reply.get()));
-                next.run();
-            } else {
-                fail(reply);
-            }
-        });
-        inTurn(asked, visit, then);
+        inTurn(
+                nodes,
+                (node, next) -> site.ask(node, ask.apply(node), reply -> {
+                    if (reply.isPresent() && reply.get() instanceof Reply.Done) next.run();
+                    else fail(reply);
+                }),
+                then);
     }
 
     private void compare(Runnable then) {

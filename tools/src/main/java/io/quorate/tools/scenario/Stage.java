@@ -104,7 +104,7 @@ public final class Stage {
     /// Creates the table `t`, and waits until its replicas and leaders are in place.
     public void create(String options) {
         ask(1, "TABLE CREATE t " + options);
-        story.await(() -> NodeCluster.isOpen(run.fleet(), "t"));
+        story.await(() -> NodeCluster.isOpen(run, "t"));
         story.awaitFinished();
         pass(SECOND);
     }
