@@ -458,9 +458,17 @@ abstract sealed class RowTransaction permits Transaction {
         return rows.memory().draws();
     }
 
-    /// The next rows behind rows that were added last.
-    public final Successors successors() {
-        return rows.memory().successors();
+    /// The row that was [added behind][#follow] a row under the same stamp; null if it is not known.
+    public final @Nullable RowKey successor(long stamp, RowKey row) {
+        return rows.memory().successors().of(partition(), stamp, row);
+    }
+
+    /// Remembers that a row was added at the end of its range. A run over several partitions remembers nothing: its
+    /// node would not learn if a leader lost the write.
+    ///
+    /// @param stamp a number of the range that changes whenever its end returns to an earlier place
+    public final void follow(long stamp, RowKey last, RowKey added) {
+        if (span == null) rows.memory().successors().add(partition(), stamp, last, added);
     }
 
     // ---- What was read ----

@@ -159,16 +159,18 @@ record ElementRows(Transaction transaction, Key key, long generation) {
 
     /// The element that was added behind another one, which was the last then; null if it is not known.
     @Nullable
-    Element successor(byte[] element) {
-        RowKey row = transaction.successors().of(key.element(generation, element));
+    Element successor(long stamp, byte[] element) {
+        RowKey row = transaction.successor(stamp, key.element(generation, element));
         byte[] value = row == null ? null : transaction.row(row).orElse(null);
         return row == null || value == null ? null : element(row, value);
     }
 
     /// Remembers that an element was added behind another one: see [#successor]. Called when the write has taken
     /// effect.
-    void follow(byte[] last, byte[] added) {
-        transaction.successors().add(key.element(generation, last), key.element(generation, added));
+    ///
+    /// @param stamp see [Transaction#follow]
+    void follow(long stamp, byte[] last, byte[] added) {
+        transaction.follow(stamp, key.element(generation, last), key.element(generation, added));
     }
 
     /// Remembers an element that a search has found: see [#signpost].

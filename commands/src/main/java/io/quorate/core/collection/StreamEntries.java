@@ -66,7 +66,10 @@ public final class StreamEntries {
     private long closedNodeCount;
 
     private long groupCount;
+
+    /// Numbers given to groups. One more is spent whenever ids return, so it is also the stamp of known successors.
     private long groupNumber;
+
     private StreamNode tail = StreamNode.NONE;
 
     /// Reads the stream of a key.
@@ -187,7 +190,7 @@ public final class StreamEntries {
         List<StreamEntry> found = new ArrayList<>();
         StreamId at = id;
         while (found.size() < Math.min(countMax, FOLLOWED_MAX) && at.isBelow(last)) {
-            Element next = rows.successor(at.behind(ENTRY));
+            Element next = rows.successor(groupNumber, at.behind(ENTRY));
             if (next == null) break;
             at = StreamId.atEnd(next.key());
             if (at.isBelow(first)) break;
@@ -204,7 +207,7 @@ public final class StreamEntries {
     ///
     /// @param before the value of [#last()] when the entry was added
     public void follow(StreamId before, StreamId added) {
-        rows.follow(before.behind(ENTRY), added.behind(ENTRY));
+        rows.follow(groupNumber, before.behind(ENTRY), added.behind(ENTRY));
     }
 
     /// As [#range], but from the highest id down.
@@ -530,6 +533,7 @@ public final class StreamEntries {
             // The rows of removed entries may still be there, buried: new ones among them would be swept, too.
             if (count == 0) renew();
             else shortenLastNode();
+            groupNumber++; // new entries may come to lie between known neighbours
         }
         last = id;
         isChanged = true;

@@ -26,7 +26,6 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyEvents;
-import io.quorate.core.store.Successors;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -239,12 +238,6 @@ public final class Streams {
             if (addedCount >= 0 && addedCount < stream.count()) {
                 throw new Refusal("ERR The entries_added specified in XSETID is smaller than the target stream length");
             }
-        }
-        if (id.isBelow(stream.last())) {
-            // Ids may return, and new entries may lie between known neighbours.
-            Successors neighbours = execution.transaction().successors();
-            neighbours.clear(); // for what follows in the same transaction
-            execution.effect(neighbours::clear); // and for what came before
         }
         stream.setLast(id);
         if (addedCount >= 0) stream.setAddedCount(addedCount);

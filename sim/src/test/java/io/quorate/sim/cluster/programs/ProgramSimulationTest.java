@@ -25,6 +25,14 @@ class ProgramSimulationTest {
         }
     }
 
+    /// Two partitions of one shard create streams with the same slot and generation.
+    @Test
+    @Tag("seeds")
+    void aGroupReadsTheEntriesOfItsOwnStream() {
+        assertThat(ProgramSimulation.PLAN.run(-6851338226516976553L).violation())
+                .isEmpty();
+    }
+
     @Test
     @Tag("slow")
     void theSameSeedGivesTheSameTrace() {
