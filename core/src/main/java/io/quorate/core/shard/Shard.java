@@ -126,7 +126,21 @@ public final class Shard {
             ShardConfig config,
             Rules rules,
             CommandObserver observer) {
-        this(env, commands, store, log, config, rules, observer, new StandaloneTables(Division.HASH), 0, 0);
+        this(env, commands, store, log, config, rules, observer, new StandaloneTables(Division.HASH), 0);
+    }
+
+    /// As below, for a node without an identity.
+    public Shard(
+            ShardEnv env,
+            List<Command> commands,
+            OrderedStore store,
+            Function<CommitLog.Listener, CommitLog> log,
+            ShardConfig config,
+            Rules rules,
+            CommandObserver observer,
+            StandaloneTables tables,
+            long origin) {
+        this(env, commands, store, log, config, rules, observer, tables, origin, 0);
     }
 
     /// A single node's shard with given tables, which the `TABLE` commands share.
