@@ -25,9 +25,9 @@ final class Successors {
     @Nullable
     RowKey of(int partition, long stamp, RowKey row) {
         int place = placeOf(row);
-        return partitions[place] == partition && stamps[place] == stamp && row.equals(lasts[place])
-                ? added[place]
-                : null;
+        if (partitions[place] != partition || stamps[place] != stamp) return null;
+        RowKey last = lasts[place];
+        return last != null && last.equals(row) ? added[place] : null;
     }
 
     /// Remembers that a row was added behind another one, which was the last.
