@@ -122,6 +122,7 @@ class ChangesCommandTest {
                         "start",
                         "--port",
                         "0",
+                        "--set=admin-port=-1",
                         "--data",
                         folder.resolve("other").toString())
                 .start();
