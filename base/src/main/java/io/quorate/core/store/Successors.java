@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /// finds it here, without a search in the order of rows.
 ///
 /// A successor may have been deleted since, which a reader notices. No row may ever lie between the two: so all are
-/// forgotten when another node may have written, and a range whose end returns to an earlier place gets a new stamp.
+/// forgotten when another node may have written. A range gets a new stamp when its end returns to an earlier place.
 /// Two partitions may give out the same generation, so each finds only its own pairs.
 ///
 /// Each pair has one place, where a later one replaces it. A map with thousands of short-lived entries would cost the

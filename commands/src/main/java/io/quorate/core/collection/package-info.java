@@ -9,7 +9,7 @@
 ///
 /// May use `partition`, `rule`, `store` and `wire`. Used by `command`, `leaderless`, `rdb` and `shard`.
 ///
-/// Holds: the head counts the elements; no two collections ever share a generation.
+/// Holds: the head counts the elements; no two collections of a partition ever share a generation.
 @NullMarked
 package io.quorate.core.collection;
 

@@ -16,7 +16,7 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /// Keeps a number of requests in flight, each by a virtual thread that sends the next request when it has its reply.
-/// It prints the replies that [Main] describes.
+/// The loop prints the replies that [Main] describes.
 final class ClosedLoop {
     private static final int SIGNIFICANT_DIGITS = 3;
     /// Most error texts that are counted separately, to bound memory if a server puts a number into each error.
