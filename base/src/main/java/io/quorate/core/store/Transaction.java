@@ -393,7 +393,7 @@ public final class Transaction extends RowTransaction {
     /// @return true if the key existed
     public boolean remove(Key key) {
         if (!erase(key)) return false;
-        writes().countRemoval(key);
+        writes().countRemoval(key.head());
         return true;
     }
 

@@ -40,7 +40,8 @@ final class Writes {
         this.rules = rules;
     }
 
-    /// These writes, followed by the deletion of some ranges with all keys of one database or of all.
+    /// These writes, followed by the deletion of some ranges with all keys of one database or of all. A key that was
+    /// written there keeps a deletion of its own: it has changed for `WATCH`, even if it did not exist before.
     ///
     /// @param keyCount number of keys in the ranges, these writes included
     /// @param expiringCount number of keys with a deadline in the ranges, these writes included
@@ -54,7 +55,13 @@ final class Writes {
         List<Change> earlier = new ArrayList<>(changes.size());
         changes.addTo(earlier);
         for (Change change : earlier) {
-            if (change instanceof Change.OfRow row && !isIn(more, row.key())) all.change(row);
+            if (!(change instanceof Change.OfRow row)) continue;
+            if (!isIn(more, row.key())) {
+                all.change(row);
+            } else if (row.key().kind() == RowKey.HEAD_SPACE) {
+                all.countRemoval(row.key());
+                all.delete(row.key());
+            }
         }
         return all;
     }
@@ -205,8 +212,8 @@ final class Writes {
 
     /// Counts the rows that go with a long key that a command deletes: its head, and the two of an [OrderIndex].
     /// Throws as [#put].
-    void countRemoval(Key key) {
-        add(3 * (bytesOf(key.head()) - CHANGE_BYTES));
+    void countRemoval(RowKey head) {
+        add(3 * (bytesOf(head) - CHANGE_BYTES));
     }
 
     private void add(long more) {

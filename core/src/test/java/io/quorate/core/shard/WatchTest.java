@@ -6,6 +6,8 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Transactions that watch keys.
 class WatchTest {
@@ -118,6 +120,20 @@ class WatchTest {
         node.settle();
         assertThat(client.lastHeard()).isEqualTo("nil");
         assertThat(ofNothing.lastHeard()).isEqualTo("[]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FLUSHALL", "FLUSHDB"})
+    void aKeyThatIsCreatedAndFlushedInOneTransactionHasChanged(String flush) {
+        node.connect().say("SELECT 1").say("SET elsewhere 1");
+        client.say("WATCH a").say("MULTI");
+        node.settle();
+        other.say("MULTI").say("SET a 1").say(flush).say("EXEC").say("DBSIZE");
+        node.settle();
+        client.say("EXEC");
+        node.settle();
+        assertThat(other.lastHeard()).isEqualTo("0");
+        assertThat(client.lastHeard()).isEqualTo("nil");
     }
 
     @Test

@@ -33,6 +33,14 @@ class ProgramSimulationTest {
                 .isEmpty();
     }
 
+    /// One transaction creates a watched key, and flushes all partitions.
+    @Test
+    @Tag("seeds")
+    void aFlushDoesNotHideAWriteFromAWatch() {
+        assertThat(ProgramSimulation.PLAN.run(-2854812316578534157L).violation())
+                .isEmpty();
+    }
+
     @Test
     @Tag("slow")
     void theSameSeedGivesTheSameTrace() {
