@@ -28,6 +28,9 @@ final class CachedRanges {
     /// Free memory below which no range is added: it would end after a few rows.
     private static final int ROOM_BYTES_MIN = 16 << 10;
 
+    /// Keys whose ranks are remembered; a power of two.
+    private static final int RANKED_KEYS = 16;
+
     private static final class Range {
         private final RowKey from;
         /// Exclusive.
@@ -54,6 +57,12 @@ final class CachedRanges {
     /// A bit for each [kind][RowKey#kind()] of rows that a range may have. Writes of other kinds need no search.
     private int kinds;
 
+    /// Keys with their ranks among all [#rows], until a row is added or removed. Most questions about a collection
+    /// name its start or its end.
+    private final @Nullable RowKey[] rankedKeys = new RowKey[RANKED_KEYS];
+
+    private final int[] ranks = new int[RANKED_KEYS];
+
     CachedRanges(RangeCache cache) {
         this.cache = cache;
     }
@@ -68,7 +77,7 @@ final class CachedRanges {
     /// @return true if its collection is read often, and the page would spare the store all of the next such read
     boolean isHot(RowKey from, Page stored) {
         if (from.kind() != RowKey.ELEMENT_SPACE || from.bytes().length < Key.ELEMENT_PREFIX) return false;
-        return cache.isOftenReread(from)
+        return cache.isOftenReread(from, stored.rows().size() > Scan.LOOKED_ROWS_MAX)
                 && cache.admitsHot()
                 && stored.bytes() < cache.hotBytesMax()
                 && stored.rows().stream().allMatch(row -> row.length() <= VALUE_BYTES_MAX);
@@ -100,8 +109,8 @@ final class CachedRanges {
         if (range == null) return null;
         boolean isWhole = to.compareTo(range.to) <= 0;
         RowKey end = isWhole ? to : range.to;
-        int first = rows.rank(from.bytes());
-        int count = rows.rank(end.bytes()) - first;
+        int first = rank(from);
+        int count = rank(end) - first;
         List<Page.Row> found = new ArrayList<>();
         PackedRows.Cursor cursor = rows.from(first);
         for (long bytes = 0; found.size() < count; ) {
@@ -118,7 +127,7 @@ final class CachedRanges {
     int count(RowKey from, RowKey to) {
         Range range = read(from);
         if (range == null || to.compareTo(range.to) > 0) return -1;
-        return Math.max(0, rows.rank(to.bytes()) - rows.rank(from.bytes()));
+        return Math.max(0, rank(to) - rank(from));
     }
 
     /// The first rows with `from <= key < to`, behind some that are skipped.
@@ -128,8 +137,8 @@ final class CachedRanges {
         Range range = read(from);
         if (range == null) return null;
         boolean isWhole = to.compareTo(range.to) <= 0;
-        long first = rows.rank(from.bytes()) + skipped;
-        int count = Math.clamp(rows.rank((isWhole ? to : range.to).bytes()) - first, 0, countMax);
+        long first = rank(from) + skipped;
+        int count = Math.clamp(rank(isWhole ? to : range.to) - first, 0, countMax);
         if (count < countMax && !isWhole) return null;
         List<T> found = new ArrayList<>(count);
         if (count == 0) return found;
@@ -152,6 +161,16 @@ final class CachedRanges {
     RowKey firstUncached(RowKey from) {
         Range range = rangeOf(from);
         return range == null ? from : range.to;
+    }
+
+    private int rank(RowKey key) {
+        if (key.bytes().length > Signposts.KEY_BYTES_MAX) return rows.rank(key.bytes());
+        int place = key.hashCode() & RANKED_KEYS - 1;
+        if (!key.equals(rankedKeys[place])) {
+            rankedKeys[place] = key;
+            ranks[place] = rows.rank(key.bytes());
+        }
+        return ranks[place];
     }
 
     private @Nullable Range read(RowKey key) {
@@ -225,13 +244,15 @@ final class CachedRanges {
     private void put(RowKey key, byte[] value, int length) {
         int bytesMax = key.kind() == RowKey.HEAD_SPACE ? Scan.PREFIX_BYTES : VALUE_BYTES_MAX;
         long before = rows.bytes();
-        rows.put(key.bytes(), value.length <= bytesMax ? value : Arrays.copyOf(value, Scan.PREFIX_BYTES), length);
+        byte[] kept = value.length <= bytesMax ? value : Arrays.copyOf(value, Scan.PREFIX_BYTES);
+        if (rows.put(key.bytes(), kept, length)) Arrays.fill(rankedKeys, null);
         cache.grew(rows.bytes() - before);
     }
 
     private void remove(byte[] from, byte[] to) {
         long before = rows.bytes();
         rows.remove(from, to);
+        Arrays.fill(rankedKeys, null);
         cache.grew(rows.bytes() - before);
     }
 

@@ -194,15 +194,16 @@ final class PackedRows {
     ///
     /// @param value the value, or a prefix of it
     /// @param length length of the whole value
-    void put(byte[] key, byte[] value, int length) {
-        put(root, key, value, length);
-        if (!root.isOverfull()) return;
+    /// @return whether the row is new
+    boolean put(byte[] key, byte[] value, int length) {
+        boolean isNew = put(root, key, value, length);
+        if (!root.isOverfull()) return isNew;
         root = Branch.over(root);
         bytes += root.bytes();
         split(root, 0);
+        return isNew;
     }
 
-    /// @return whether the row is new
     private boolean put(Branch branch, byte[] key, byte[] value, int length) {
         int index = branch.indexOf(key);
         Node child = branch.children[index];

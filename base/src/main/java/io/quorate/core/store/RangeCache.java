@@ -87,12 +87,17 @@ final class RangeCache {
 
     /// As [#isOftenMissed], but a read that begins behind the last one does not count. So a single walk through a
     /// collection, such as a copy, caches nothing.
-    boolean isOftenReread(RowKey from) {
+    ///
+    /// @param isLong true for a read of so many rows that the second one should be cached, with all of its pages
+    boolean isOftenReread(RowKey from, boolean isLong) {
         int place = misses.placeOf(collectionOf(from));
         long last = missedStarts[place];
         byte[] start = Arrays.copyOfRange(from.bytes(), Key.ELEMENT_PREFIX, Key.ELEMENT_PREFIX + Long.BYTES);
         missedStarts[place] = ByteBuffer.wrap(start).getLong();
-        return Long.compareUnsigned(missedStarts[place], last) <= 0 && isOftenMissed(from);
+        if (Long.compareUnsigned(missedStarts[place], last) > 0)
+            return isLong && misses.count(collectionOf(from), 0) >= MISSES_MIN;
+        if (isLong) misses.count(collectionOf(from), MISSES_MIN / 2 - 1);
+        return isOftenMissed(from);
     }
 
     /// Learns that the rows of a collection were not at hand.

@@ -16,10 +16,16 @@ final class Repeats {
 
     /// Counts a hash, and returns how often it has come without another one at its place.
     int count(int hash) {
+        return count(hash, 1);
+    }
+
+    /// As above, for a hash that counts so many times.
+    int count(int hash, int times) {
         int place = placeOf(hash);
-        if (hashes[place] != hash || counts[place] == Integer.MAX_VALUE) counts[place] = 0;
+        if (hashes[place] != hash || counts[place] > Integer.MAX_VALUE - times) counts[place] = 0;
         hashes[place] = hash;
-        return ++counts[place];
+        counts[place] += times;
+        return counts[place];
     }
 
     /// Lowers the count of a hash that was just counted.

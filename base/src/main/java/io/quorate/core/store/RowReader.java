@@ -75,6 +75,10 @@ public interface RowReader<T> {
             return valueTo - valueFrom;
         }
 
+        public boolean hasValue(byte[] value) {
+            return Arrays.equals(valueBytes, valueFrom, valueTo, value, 0, value.length);
+        }
+
         /// The row as one that may be kept.
         Page.Row copy() {
             return new Page.Row(new RowKey(key(0)), value(), valueLength());

@@ -20,8 +20,8 @@ public final class Rows {
     /// Most changes of a record whose deleted rows are noted in the cache. Those of a sweep are never read again.
     private static final int CACHED_DELETIONS_MAX = 32;
 
-    /// Most rows, live or deleted in the overlay, with which one read extends the cached ranges: some milliseconds.
-    private static final int RANGE_ROWS_MAX = 1 << 15;
+    /// Most rows, live or deleted in the overlay, with which one read extends the cached ranges: ten milliseconds.
+    private static final int RANGE_ROWS_MAX = 1 << 16;
 
     /// Rows that are read ahead at a time. They cost about as much as the seeks that have shown a queue to be busy.
     private static final int AHEAD_ROWS = 16 * RangeCache.SEARCHES_MIN;

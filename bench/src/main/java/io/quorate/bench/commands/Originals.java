@@ -78,7 +78,7 @@ final class Originals {
         try (RespClient client = client()) {
             client.call("SCRIPT", "LOAD", SCRIPT);
             client.call("SCRIPT", "LOAD", READING_SCRIPT);
-            if (client.ask("FUNCTION", "LOAD", LIBRARY + READING) instanceof RespClient.Refused)
+            if (client.ask("FUNCTION", "LOAD", "REPLACE", LIBRARY + READING) instanceof RespClient.Refused)
                 client.call("FUNCTION", "LOAD", "REPLACE", LIBRARY + READING_IN_KVROCKS);
         }
     }

@@ -102,6 +102,7 @@ public final class CommandCosts {
             "*ZREMRANGEBYRANK z @ -1",
             "*ZUNION 1 z",
             "*ZINTERCARD 2 z z",
+            "ZINTER 2 z none",
             "*ZUNIONSTORE d 1 z",
             "*ZINTERSTORE d 2 z z",
             "*ZDIFFSTORE d 2 z s",

@@ -23,6 +23,8 @@ class CommandCostsTest {
         for (String command : List.of("HGET h #", "SISMEMBER s #", "LINDEX l @", "ZSCORE z #", "ZADD z 7 %")) {
             assertThat(rowsRead(table, command)).as(command).isBetween(1L, 10L);
         }
+        assertThat(rowsRead(table, "ZINTER 2 z none")).isBetween(1L, 20L);
+        assertThat(rowsRead(table, "ZRANGEBYSCORE z @ +inf LIMIT 0 10")).isBetween(10L, 20L);
         assertThat(rowsRead(table, "HGETALL h")).isGreaterThanOrEqualTo(1_000);
     }
 

@@ -7,6 +7,9 @@ import java.util.List;
 ///
 /// @param order bytes that compare with those of [Scored#order()]
 public record Bound(byte[] order) {
+    private static final long LOWEST = Scored.orderOf(Double.NEGATIVE_INFINITY);
+    private static final long HIGHEST = Scored.orderOf(Double.POSITIVE_INFINITY);
+
     /// In front of all members of a score.
     public static Bound before(double score) {
         return new Bound(Scored.scoreOrder(score));
@@ -25,6 +28,16 @@ public record Bound(byte[] order) {
     /// Behind a member, which need not exist.
     public static Bound after(Scored scored) {
         return new Bound(ElementRows.behind(scored.order()));
+    }
+
+    /// True if no member can lie in front of this place.
+    boolean isStart() {
+        return order.length == Scored.SCORE_BYTES && Scored.number(order, 0) == LOWEST;
+    }
+
+    /// True if no member can lie behind this place.
+    boolean isEnd() {
+        return Long.compareUnsigned(Scored.number(order, 0), HIGHEST) > 0;
     }
 
     /// Number of members in front of this place.

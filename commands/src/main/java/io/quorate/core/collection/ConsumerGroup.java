@@ -195,10 +195,14 @@ public final class ConsumerGroup {
 
     /// Id of the last pending entry; there is at least one.
     ///
-    /// Rows are read forwards only, so this halves the ids behind the last one that was found.
+    /// Usually that is the entry that was delivered last. Rows are read forwards only, so otherwise this halves the
+    /// ids behind the last one that was found.
     public StreamId lastPending() {
-        StreamId found = pending(StreamId.MIN, StreamId.MAX, 1).getFirst().id();
-        StreamId end = StreamId.MAX;
+        List<PendingEntry> latest = pending(last, StreamId.MAX, 1);
+        StreamId found = (latest.isEmpty() ? pending(StreamId.MIN, last, 1) : latest)
+                .getFirst()
+                .id();
+        StreamId end = latest.isEmpty() ? last : StreamId.MAX;
         while (found.isBelow(end)) {
             // The next entry is usually the last, or near.
             List<PendingEntry> near = pending(found.next(), end, LOOKED);

@@ -134,6 +134,15 @@ public final class Members {
         return get(name) != null;
     }
 
+    /// The values of several names, null for each that does not exist. Missing rows are fetched together.
+    public byte[] @Nullable [] getAll(List<byte[]> names) {
+        if (few == null && times == null) return transaction.rows(rowsOf(names));
+        require(names);
+        var values = new byte[names.size()] @Nullable [];
+        for (int i = 0; i < values.length; i++) values[i] = get(names.get(i));
+        return values;
+    }
+
     /// Makes sure that several names are in memory; missing rows are fetched together.
     public void require(List<byte[]> names) {
         if (few != null || names.size() <= 1 && times == null) return;

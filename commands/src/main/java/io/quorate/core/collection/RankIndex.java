@@ -141,6 +141,12 @@ final class RankIndex {
         return containing(GROUPS, NO_BYTES).first();
     }
 
+    /// Where to search for the elements from a place on: behind the deleted rows in front of its group.
+    byte[] start(byte[] order) {
+        Span group = containing(GROUPS, order);
+        return group.count() == 0 || group.beginsBefore(order) ? order : group.first();
+    }
+
     /// The element of a rank.
     ///
     /// @param rank 0 to their number - 1

@@ -14,4 +14,12 @@ public interface Ranked {
     ///
     /// @param to exclusive, at most [#count()]
     List<Scored> range(long from, long to);
+
+    /// The first members between two bounds, in order.
+    ///
+    /// @param countMax most members returned, at least 1
+    default List<Scored> first(Bound from, Bound to, int countMax) {
+        long first = countBelow(from);
+        return range(first, Math.min(countBelow(to), first + countMax));
+    }
 }

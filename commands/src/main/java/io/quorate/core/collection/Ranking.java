@@ -119,12 +119,17 @@ public final class Ranking implements Ranked {
         return index < 0 ? null : Double.longBitsToDouble(few.number(index));
     }
 
+    /// The scores of several members, null for each that does not exist. Missing rows are fetched together.
+    public @Nullable Double[] scores(List<byte[]> members) {
+        byte[] @Nullable [] values = few == null ? transaction.rows(rowsOf(members)) : null;
+        var scores = new @Nullable Double[members.size()];
+        for (int i = 0; i < scores.length; i++) scores[i] = values == null ? score(members.get(i)) : scoreOf(values[i]);
+        return scores;
+    }
+
     /// Makes sure that several members are in memory; missing rows are fetched together.
     public void require(List<byte[]> members) {
-        if (few != null || members.size() < 2) return;
-        rows().require(members.stream()
-                .map(member -> Places.element(MEMBERS, member))
-                .toList());
+        if (few == null && members.size() > 1) transaction.requireRows(rowsOf(members));
     }
 
     /// Adds a member, or changes its score.
@@ -236,9 +241,9 @@ public final class Ranking implements Ranked {
     }
 
     private List<RowKey> rowsOf(List<byte[]> members) {
-        return rows().of(members.stream()
-                .map(member -> Places.element(MEMBERS, member))
-                .toList());
+        List<byte[]> elements = new ArrayList<>(members.size());
+        for (byte[] member : members) elements.add(Places.element(MEMBERS, member));
+        return rows().of(elements);
     }
 
     private static @Nullable Double scoreOf(byte @Nullable [] value) {
@@ -367,6 +372,8 @@ public final class Ranking implements Ranked {
     /// Number of members in front of a bound, which is also the rank of the first member behind it.
     @Override
     public long countBelow(Bound bound) {
+        if (bound.isStart()) return 0;
+        if (bound.isEnd()) return count();
         if (few != null) return bound.countBelow(few);
         long cached = rows().cachedCount(RankIndex.ELEMENTS, ElementRows.join(RankIndex.ELEMENTS, bound.order()));
         if (cached >= 0) return cached;
@@ -402,6 +409,21 @@ public final class Ranking implements Ranked {
         transaction.countRead(RankIndex.ELEMENTS.length + first.length);
         return List.of(
                 new Scored(Arrays.copyOfRange(first, Scored.SCORE_BYTES, first.length), Scored.scoreOf(first, 0)));
+    }
+
+    /// Needs no ranks, and so takes one seek in a set that is not cached.
+    @Override
+    public List<Scored> first(Bound from, Bound to, int countMax) {
+        if (few != null) return Ranked.super.first(from, to, countMax);
+        if (Arrays.compareUnsigned(from.order(), to.order()) >= 0) return List.of();
+        byte[] end = ElementRows.join(RankIndex.ELEMENTS, to.order());
+        List<Scored> cached =
+                rows().cached(ElementRows.join(RankIndex.ELEMENTS, from.order()), end, 0, countMax, Ranking::scored);
+        if (cached != null) return cached;
+        byte[] first = index().start(from.order());
+        if (Arrays.compareUnsigned(first, to.order()) >= 0) return List.of();
+        if (!from.isStart()) fill();
+        return rows().range(ElementRows.join(RankIndex.ELEMENTS, first), end, countMax, Ranking::scored);
     }
 
     /// The first members of a range, at most as many as fit into a portion.

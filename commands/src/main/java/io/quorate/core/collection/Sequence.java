@@ -108,12 +108,21 @@ public final class Sequence {
     public List<byte[]> range(long from, long to) {
         if (from >= to) return List.of();
         if (few != null) return few.list((int) from, (int) to, few::name);
-        if (to - from == 1) return List.of(get(from));
+        return to - from == 1 ? List.of(get(from)) : inRows(from, to, RowReader.Row::value);
+    }
+
+    /// For each element of a range, whether it equals a value. No element is copied. Otherwise as [#range].
+    public List<Boolean> compare(long from, long to, byte[] value) {
+        InlineElements all = few;
+        if (all != null) return all.list((int) from, (int) to, index -> all.compareName(index, value, 0) == 0);
+        return inRows(from, to, row -> row.hasValue(value));
+    }
+
+    private <T> List<T> inRows(long from, long to, RowReader<T> reader) {
         if (to - from == count()) transaction.requireReadable(bytes());
         int wanted = (int) Math.min(Integer.MAX_VALUE, to - from);
         byte[] widerFrom = element(from - MOVED_MAX);
-        return rows().range(
-                        element(from), element(to), wanted, widerFrom, element(to + MOVED_MAX), RowReader.Row::value);
+        return rows().range(element(from), element(to), wanted, widerFrom, element(to + MOVED_MAX), reader);
     }
 
     /// The first elements of a range, at most as many as fit into a portion.

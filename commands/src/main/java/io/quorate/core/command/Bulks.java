@@ -4,13 +4,13 @@ import java.util.AbstractList;
 import java.util.List;
 
 /// Bulk strings that are created while they are sent.
-final class Bulks extends AbstractList<Reply> implements Reply.Weighed {
+public final class Bulks extends AbstractList<Reply> implements Reply.Weighed {
     private final List<byte[]> values;
 
     /// 0 until it is asked for.
     private long bytes;
 
-    Bulks(List<byte[]> values) {
+    public Bulks(List<byte[]> values) {
         this.values = values;
     }
 

@@ -14,6 +14,9 @@ public record GeoShape(GeoPoint centre, double width, double height, boolean isC
     /// The neighbours in the order in which Redis looks at them: columns to the east, rows to the north.
     private static final int[][] WAYS = {{0, 1}, {0, -1}, {1, 0}, {-1, 0}, {1, 1}, {-1, 1}, {1, -1}, {-1, -1}};
 
+    /// More than the rounding of any distance.
+    private static final double MARGIN_METRES = 1;
+
     /// Returned by [#metresTo] for positions outside.
     public static final double OUTSIDE = -1;
 
@@ -28,6 +31,7 @@ public record GeoShape(GeoPoint centre, double width, double height, boolean isC
     /// The distance of a position from the centre; [#OUTSIDE] if the position is not in the area.
     public double metresTo(GeoPoint point) {
         if (isCircle) {
+            if (point.metresNorthTo(centre) > height / 2 + MARGIN_METRES) return OUTSIDE; // needs no sine
             double metres = centre.metresTo(point);
             return metres <= width / 2 ? metres : OUTSIDE;
         }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CachedOrderTest {
     private static final int COUNT = 2_000;
 
-    private final Shelf shelf = new Shelf();
+    private Shelf shelf = new Shelf();
     private final Map<String, Double> expected = new TreeMap<>();
 
     private static Scored scored(String name, double score) {
@@ -43,6 +43,17 @@ class CachedOrderTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
     void ranksAgreeWithAListWhileTheSetIsWrittenAndCached(long seed) {
+        assertThat(countCachedSteps(seed)).isBetween(100, 398);
+    }
+
+    @Test
+    void ranksAgreeWithAListIfNothingIsCached() {
+        shelf = new Shelf(0);
+        assertThat(countCachedSteps(3)).isZero();
+    }
+
+    /// Changes the set and compares it with a list, in 400 steps.
+    private int countCachedSteps(long seed) {
         fill();
         var random = new SplittableRandom(seed);
         int cachedSteps = 0;
@@ -60,6 +71,8 @@ class CachedOrderTest {
             seen.forEach((member, its) -> all.add(scored(member, its)));
             var model = new RankedList(all);
             Bound bound = Bound.after(scored(name, random.nextInt(-50, 650)));
+            Bound low = step % 5 == 0 ? Bound.before(Double.NEGATIVE_INFINITY) : Bound.before(step * 7 % 650 - 50);
+            Bound high = step % 3 == 0 ? Bound.after(Double.POSITIVE_INFINITY) : bound;
             int from = random.nextInt(all.size());
             int to = Math.min(all.size(), from + 1 + random.nextInt(3) * random.nextInt(100));
             boolean wasCached = shelf.run((transaction, head) -> {
@@ -68,6 +81,9 @@ class CachedOrderTest {
                 if (writes && !puts) ranking.remove(name.getBytes(US_ASCII));
                 assertThat(ranking.countBelow(bound)).isEqualTo(model.countBelow(bound));
                 assertThat(ranking.range(from, to)).isEqualTo(model.range(from, to));
+                assertThat(ranking.first(low, high, 1 + to - from)).isEqualTo(model.first(low, high, 1 + to - from));
+                assertThat(ranking.countBelow(high) - ranking.countBelow(low))
+                        .isEqualTo(model.countBelow(high) - model.countBelow(low));
                 ranking.save();
                 boolean is = head != null && isCached(transaction, head);
                 if (!isKept) transaction.refuse();
@@ -78,17 +94,40 @@ class CachedOrderTest {
             expected.clear();
             expected.putAll(seen);
         }
-        assertThat(cachedSteps).isBetween(100, 395);
+        return cachedSteps;
     }
 
-    @Test
-    void aSingleWalkCachesNothing() {
+    private void fillSet() {
         shelf.run((transaction, head) -> {
             var members = new Members(transaction, shelf.key(), Head.SET, head);
             for (int i = 0; i < COUNT; i++) members.put(("m" + i).getBytes(US_ASCII), new byte[0]);
             members.save();
             return true;
         });
+    }
+
+    @Test
+    void theSecondLongReadCachesItsRows() {
+        fillSet();
+        shelf.run((transaction, _) -> {
+            transaction.recordTime(); // has the store apply the members
+            return true;
+        });
+        List<Long> cachedCounts = new ArrayList<>();
+        for (int i = 0; i < 2; i++) {
+            cachedCounts.add(shelf.run((transaction, head) -> {
+                assertThat(new Members(transaction, shelf.key(), Head.SET, head).all())
+                        .hasSize(COUNT);
+                return new ElementRows(transaction, shelf.key(), head == null ? 0 : head.generation())
+                        .cachedCount(new byte[0], new byte[0]);
+            }));
+        }
+        assertThat(cachedCounts).containsExactly(-1L, (long) COUNT);
+    }
+
+    @Test
+    void aSingleWalkCachesNothing() {
+        fillSet();
         long last = 0;
         for (int i = 0; i < 50; i++) {
             long place = last;

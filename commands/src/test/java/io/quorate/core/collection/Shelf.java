@@ -1,6 +1,9 @@
 package io.quorate.core.collection;
 
+import static io.quorate.core.store.RowMemory.COMMAND_BYTES_MAX;
+
 import io.quorate.core.rule.Rules;
+import io.quorate.core.store.CacheBlocks;
 import io.quorate.core.store.Fetched;
 import io.quorate.core.store.HandStore;
 import io.quorate.core.store.Head;
@@ -25,10 +28,20 @@ final class Shelf {
     private static final int FETCHES_MAX = 1_000; // buckets of four make many
 
     private final HandStore store = new HandStore();
-    private final Rows rows = new Rows(store, 0, new RowMemory(0), Rules.ALL);
+    private final Rows rows;
     private final Key key = Key.of(new byte[] {'k'});
     private final List<WriteSet> unapplied = new ArrayList<>();
     private long lsn;
+
+    Shelf() {
+        this(RowMemory.rangeBytesMax(COMMAND_BYTES_MAX));
+    }
+
+    /// @param rangeBytesMax memory for cached ranges
+    Shelf(long rangeBytesMax) {
+        var memory = new RowMemory(0, CacheBlocks.HEAP, rangeBytesMax, COMMAND_BYTES_MAX, COMMAND_BYTES_MAX);
+        rows = new Rows(store, 0, memory, Rules.ALL);
+    }
 
     /// Runs something on the key in a transaction.
     <T> T run(BiFunction<Transaction, @Nullable Head, T> action) {

@@ -47,6 +47,7 @@ public final class Geo {
     /// Most decimals of a coordinate: a double has no more that differ here.
     private static final int COORDINATE_DECIMALS = 17;
     private static final int DISTANCE_DECIMALS = 4;
+    private static final double DISTANCE_UNITS = 1e4;
     private static final OptionWords ADD_OPTIONS = OptionWords.leading(2, List.of("NX", "XX"), List.of("CH"));
 
     private Geo() {}
@@ -216,12 +217,8 @@ public final class Geo {
     private static Reply each(Execution execution, Reply missing, DoubleFunction<Reply> of) {
         Ranking ranking = SortedSets.read(execution, 1);
         List<byte[]> members = List.of(execution.arguments()).subList(2, execution.count());
-        ranking.require(members);
         List<Reply> replies = new ArrayList<>();
-        for (byte[] member : members) {
-            Double score = ranking.score(member);
-            replies.add(score == null ? missing : of.apply(score));
-        }
+        for (Double score : ranking.scores(members)) replies.add(score == null ? missing : of.apply(score));
         return Reply.array(replies);
     }
 
@@ -247,9 +244,8 @@ public final class Geo {
     // ---- Replies ----
 
     static Reply distance(double value) {
-        return Reply.bulk(new BigDecimal(value)
-                .setScale(DISTANCE_DECIMALS, RoundingMode.HALF_EVEN)
-                .toPlainString());
+        long units = (long) Math.rint(value * DISTANCE_UNITS);
+        return Reply.bulk(BigDecimal.valueOf(units, DISTANCE_DECIMALS).toPlainString());
     }
 
     static Reply position(GeoPoint point) {

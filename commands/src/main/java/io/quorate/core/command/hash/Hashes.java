@@ -12,6 +12,7 @@ import static io.quorate.core.command.KeyRange.Use.RW;
 import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
 import io.quorate.core.collection.Members;
+import io.quorate.core.command.Bulks;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.ElementNames;
 import io.quorate.core.command.Errors;
@@ -304,9 +305,8 @@ public final class Hashes {
     private static Reply getSeveral(Execution execution) {
         Members members = read(execution);
         List<byte[]> fields = Arrays.asList(execution.arguments()).subList(2, execution.count());
-        members.require(fields);
         List<Reply> values = new ArrayList<>(fields.size());
-        for (byte[] field : fields) values.add(valueOf(members.get(field)));
+        for (byte[] value : members.getAll(fields)) values.add(valueOf(value));
         return Reply.array(values);
     }
 
@@ -315,12 +315,12 @@ public final class Hashes {
     }
 
     private static List<Reply> flat(List<Members.Member> members) {
-        List<Reply> both = new ArrayList<>(2 * members.size());
+        List<byte[]> both = new ArrayList<>(2 * members.size());
         for (Members.Member member : members) {
-            both.add(Reply.bulk(member.name()));
-            both.add(Reply.bulk(member.value()));
+            both.add(member.name());
+            both.add(member.value());
         }
-        return both;
+        return new Bulks(both);
     }
 
     private static Reply random(Execution execution) {

@@ -24,16 +24,16 @@ import io.quorate.core.command.Reply;
 import io.quorate.core.command.element.Building;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyEvents;
+import io.quorate.core.store.Scan;
 import io.quorate.core.store.Transaction;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
 /// Searches a list for elements by their value, from either end.
 public final class ListSearch {
     /// Elements that are read in the first step of a search.
-    private static final int PIECE = 1_000;
+    private static final int PIECE = 128;
 
     private ListSearch() {}
 
@@ -84,14 +84,13 @@ public final class ListSearch {
         long looked = 0;
         long end = Math.min(sequence.count(), lookedMax);
         while (looked < end && found.size() < countMax) {
-            // Twice as many each time: a step that needs the disk repeats the whole search, so there should be few
-            // steps.
-            long piece = Math.min(Math.max(PIECE, looked), end - looked);
+            // The steps grow: one that needs the disk repeats the whole search, so there should be few.
+            long piece = Math.min(looked == 0 ? PIECE : Math.max(Scan.LOOKED_ROWS_MAX, looked), end - looked);
             long from = isFromEnd ? sequence.count() - looked - piece : looked;
-            List<byte[]> elements = sequence.range(from, from + piece);
+            List<Boolean> areEqual = sequence.compare(from, from + piece, value);
             for (int i = 0; i < piece && found.size() < countMax; i++) {
                 int at = isFromEnd ? (int) piece - 1 - i : i;
-                if (Arrays.equals(elements.get(at), value)) found.add(from + at);
+                if (areEqual.get(at)) found.add(from + at);
             }
             looked += piece;
         }

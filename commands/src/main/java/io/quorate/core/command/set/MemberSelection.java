@@ -8,6 +8,7 @@ import io.quorate.core.store.Transaction;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The union, intersection or difference of sets, each member once.
 ///
@@ -48,9 +49,11 @@ record MemberSelection(Operation operation, List<Key> sets, int index, long plac
         List<byte[]> names = Sets.names(portion.members());
         boolean isUnion = operation == Operation.UNION;
         for (Key key : isUnion ? sets.subList(0, index) : sets.subList(1, sets.size())) {
-            Members other = members(transaction, key);
-            other.require(names);
-            names.removeIf(name -> other.has(name) != (operation == Operation.INTERSECTION));
+            byte[] @Nullable [] found = members(transaction, key).getAll(names);
+            int keptCount = 0;
+            for (int i = 0; i < found.length; i++)
+                if ((found[i] != null) == (operation == Operation.INTERSECTION)) names.set(keptCount++, names.get(i));
+            names.subList(keptCount, found.length).clear();
         }
         if (portion.next() != 0) {
             return new Portion<>(names, new MemberSelection(operation, sets, index, portion.next()));

@@ -14,6 +14,7 @@ import io.quorate.core.collection.Members;
 import io.quorate.core.collection.Shape;
 import io.quorate.core.collection.Traits;
 import io.quorate.core.command.Announcer;
+import io.quorate.core.command.Bulks;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.ElementNames;
 import io.quorate.core.command.Errors;
@@ -274,9 +275,8 @@ public final class Sets {
     private static Reply hasSeveral(Execution execution) {
         Members members = read(execution, 1);
         List<byte[]> names = Arrays.asList(execution.arguments()).subList(2, execution.count());
-        members.require(names);
         List<Reply> found = new ArrayList<>(names.size());
-        for (byte[] name : names) found.add(members.has(name) ? Reply.ONE : Reply.ZERO);
+        for (byte[] value : members.getAll(names)) found.add(value == null ? Reply.ZERO : Reply.ONE);
         return Reply.array(found);
     }
 
@@ -299,7 +299,7 @@ public final class Sets {
     }
 
     private static Reply reply(List<Members.Member> members) {
-        return new Reply.Members(names(members).stream().map(Reply::bulk).toList());
+        return new Reply.Members(new Bulks(names(members)));
     }
 
     private static void announceMove(Announcer run) {

@@ -39,28 +39,44 @@ enum BitOperation {
     byte[] apply(List<byte[]> values, int length) {
         byte[] first = Arrays.copyOf(values.getFirst(), length);
         byte[] others = new byte[compareTo(ONE) >= 0 ? length : 0]; // for ONE, the bits that several values have
-        for (byte[] value : values.subList(1, values.size())) {
-            if (this == AND) Arrays.fill(first, value.length, length, (byte) 0);
-            for (int i = 0; i < value.length; i++) {
-                if (this == ONE) others[i] = (byte) (others[i] | first[i] & value[i]);
-                switch (this) {
-                    case AND -> first[i] &= value[i];
-                    case OR, ONE -> first[i] |= value[i];
-                    case XOR -> first[i] ^= value[i];
-                    case NOT, DIFF, DIFF1, ANDOR -> others[i] |= value[i];
-                }
-            }
-        }
-        for (int i = 0; i < length; i++) {
-            first[i] = (byte)
-                    switch (this) {
-                        case AND, OR, XOR -> first[i];
-                        case NOT -> ~first[i];
-                        case ONE, DIFF -> first[i] & ~others[i];
-                        case DIFF1 -> ~first[i] & others[i];
-                        case ANDOR -> first[i] & others[i];
-                    };
+        for (byte[] value : values.subList(1, values.size())) add(value, first, others);
+        switch (this) {
+            case AND, OR, XOR -> {}
+            case NOT -> invert(first);
+            case ONE, DIFF -> and(first, invert(others));
+            case DIFF1 -> and(invert(first), others);
+            case ANDOR -> and(first, others);
         }
         return first;
+    }
+
+    /// Each loop has a single operation, so that the compiler turns it into vector instructions.
+    private void add(byte[] value, byte[] first, byte[] others) {
+        switch (this) {
+            case AND -> and(first, value);
+            case OR -> or(first, value);
+            case XOR -> {
+                for (int i = 0; i < value.length; i++) first[i] ^= value[i];
+            }
+            case ONE -> {
+                for (int i = 0; i < value.length; i++) others[i] |= (byte) (first[i] & value[i]);
+                or(first, value);
+            }
+            case NOT, DIFF, DIFF1, ANDOR -> or(others, value);
+        }
+    }
+
+    private static void and(byte[] bits, byte[] value) {
+        for (int i = 0; i < value.length; i++) bits[i] &= value[i];
+        Arrays.fill(bits, value.length, bits.length, (byte) 0);
+    }
+
+    private static void or(byte[] bits, byte[] value) {
+        for (int i = 0; i < value.length; i++) bits[i] |= value[i];
+    }
+
+    private static byte[] invert(byte[] bits) {
+        for (int i = 0; i < bits.length; i++) bits[i] = (byte) ~bits[i];
+        return bits;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.core.command.zset;
 
+import io.quorate.core.collection.Bound;
 import io.quorate.core.collection.Ranked;
 import io.quorate.core.collection.Scored;
 import io.quorate.core.command.Errors;
@@ -11,6 +12,9 @@ import java.util.List;
 
 /// A range of a sorted set with its options, as a command asks for it.
 public final class RangeRequest {
+    /// Most members up to the end of a `LIMIT` that are read from a bound on. Ranks cost about as many rows.
+    private static final int SOUGHT_MAX = 512;
+
     private final Execution execution;
     /// Index of the key; the bounds follow.
     private final int place;
@@ -106,7 +110,11 @@ public final class RangeRequest {
     Reply reply() {
         ScoreRange.Unresolved bounds = bounds();
         Ranked ranked = SortedSets.read(execution, place);
-        return reply(ranked, limited(bounds.in(ranked)));
+        long wanted = isReversed ? 0 : wantedOfLimit();
+        if (wanted == 0 || wanted > SOUGHT_MAX || !(bounds instanceof ScoreRange.Between(Bound first, Bound last)))
+            return reply(ranked, limited(bounds.in(ranked)));
+        List<Scored> members = ranked.first(first, last, (int) wanted);
+        return SortedSets.reply(members.subList((int) Math.min(offset, members.size()), members.size()), withScores);
     }
 
     ScoreRange range() {

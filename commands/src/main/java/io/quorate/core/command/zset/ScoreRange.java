@@ -26,6 +26,14 @@ record ScoreRange(long from, long to) {
         ScoreRange in(Ranked ranking);
     }
 
+    /// Bounds by score.
+    record Between(Bound first, Bound last) implements Unresolved {
+        @Override
+        public ScoreRange in(Ranked ranking) {
+            return new ScoreRange(ranking.countBelow(first), ranking.countBelow(last));
+        }
+    }
+
     /// Number of members in the range.
     long count() {
         return Math.max(0, to - from);
@@ -62,7 +70,7 @@ record ScoreRange(long from, long to) {
         double high = scoreBound(max);
         Bound first = isOpen(min) ? Bound.after(low) : Bound.before(low);
         Bound last = isOpen(max) ? Bound.before(high) : Bound.after(high);
-        return ranking -> new ScoreRange(ranking.countBelow(first), ranking.countBelow(last));
+        return new Between(first, last);
     }
 
     private static boolean isOpen(byte[] bound) {

@@ -9,8 +9,8 @@ import io.quorate.core.store.Key;
 import io.quorate.core.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -49,21 +49,28 @@ record ScoredSelection(Kind kind, Aggregate aggregate, double[] weights, List<Ke
     /// A source of members: a sorted set or a set.
     ///
     /// @param from as [Ranking#from]
+    /// @param scores as [Ranking#scores]
     private record Source(
+            long count,
             BiFunction<Long, Integer, Ranking.Portion> from,
-            Consumer<List<byte[]>> require,
-            Function<byte[], @Nullable Double> score) {
+            Function<List<byte[]>, @Nullable Double[]> scores) {
         static Source of(Transaction transaction, Key key) {
             Head head = transaction.head(key);
             if (head == null || head.type() != Head.SET) {
                 var ranking = new Ranking(transaction, key, head);
-                return new Source(ranking::from, ranking::require, ranking::score);
+                return new Source(ranking.count(), ranking::from, ranking::scores);
             }
             var set = new Members(transaction, key, Head.SET, head);
             return new Source(
+                    set.count(),
                     (place, countMax) -> withScores(set.from(place, countMax)),
-                    set::require,
-                    member -> set.has(member) ? 1.0 : null);
+                    members -> ones(set.getAll(members)));
+        }
+
+        private static @Nullable Double[] ones(byte[] @Nullable [] values) {
+            var scores = new @Nullable Double[values.length];
+            for (int i = 0; i < values.length; i++) if (values[i] != null) scores[i] = 1.0;
+            return scores;
         }
 
         private static Ranking.Portion withScores(Members.Portion portion) {
@@ -74,18 +81,24 @@ record ScoredSelection(Kind kind, Aggregate aggregate, double[] weights, List<Ke
         }
     }
 
+    /// An intersection walks through the smallest source, so that its cost does not grow with the others.
+    static ScoredSelection of(
+            Transaction transaction, Kind kind, Aggregate aggregate, double[] weights, List<Key> sources) {
+        int smallest = 0;
+        long smallestCount = Long.MAX_VALUE;
+        for (int i = 0; kind == Kind.INTER && i < sources.size(); i++) {
+            long count = Source.of(transaction, sources.get(i)).count();
+            if (count < smallestCount) smallest = i;
+            smallestCount = Math.min(count, smallestCount);
+        }
+        return new ScoredSelection(kind, aggregate, weights, sources, smallest, 0);
+    }
+
     @Override
     public Portion<Scored> next(Transaction transaction, int countMax) {
-        List<Source> all =
-                sources.stream().map(key -> Source.of(transaction, key)).toList();
-        Ranking.Portion portion = all.get(index).from.apply(place, countMax);
-        List<byte[]> members = portion.members().stream().map(Scored::member).toList();
-        for (int i = 0; i < all.size(); i++) if (i != index) all.get(i).require.accept(members);
-        List<Scored> selected = new ArrayList<>(members.size());
-        for (Scored scored : portion.members()) {
-            Double score = score(all, scored);
-            if (score != null) selected.add(new Scored(scored.member(), score));
-        }
+        Ranking.Portion portion =
+                Source.of(transaction, sources.get(index)).from.apply(place, countMax);
+        List<Scored> selected = selected(transaction, portion.members());
         if (portion.next() != 0) return new Portion<>(selected, at(index, portion.next()));
         boolean isLast = kind != Kind.UNION || index + 1 == sources.size();
         return new Portion<>(selected, isLast ? null : at(index + 1, 0));
@@ -93,35 +106,48 @@ record ScoredSelection(Kind kind, Aggregate aggregate, double[] weights, List<Ke
 
     /// The sources whose members are all read.
     List<Key> walked() {
-        return kind == Kind.UNION ? sources : sources.subList(0, 1);
+        return kind == Kind.UNION ? sources : List.of(sources.get(index));
     }
 
     private ScoredSelection at(int newIndex, long newPlace) {
         return new ScoredSelection(kind, aggregate, weights, sources, newIndex, newPlace);
     }
 
-    /// The combined score of a member; null if the member is not selected, or was returned with an earlier source.
+    /// The members that are selected, and were not returned with an earlier source, with their combined scores. Each
+    /// source is asked only for the members that the ones before it have left.
     ///
-    /// @param scored the member with its score in the source that is walked through
-    private @Nullable Double score(List<Source> all, Scored scored) {
-        double sum = 0;
-        boolean isMet = false;
-        for (int i = 0; i < all.size(); i++) {
-            Double score = i == index
-                    ? Double.valueOf(scored.score())
-                    : all.get(i).score.apply(scored.member());
-            boolean isLeftOut = switch (kind) {
-                case UNION -> score != null && i < index;
-                case INTER -> score == null;
-                case DIFF -> score != null && i > 0;
-            };
-            if (isLeftOut) return null;
-            if (score == null) continue;
-            double weighted = weighted(score, i);
-            sum = isMet ? aggregate.of(sum, weighted) : weighted;
-            isMet = true;
+    /// @param walked with their scores in the source that is walked through
+    private List<Scored> selected(Transaction transaction, List<Scored> walked) {
+        List<Scored> left = new ArrayList<>(walked);
+        var sums = new @Nullable Double[left.size()];
+        for (int source = 0; source < sources.size() && !left.isEmpty(); source++) {
+            @Nullable Double[] scores = source == index ? null : scores(transaction, source, left);
+            int keptCount = 0;
+            for (int i = 0; i < left.size(); i++) {
+                Double score = scores == null ? Double.valueOf(left.get(i).score()) : scores[i];
+                boolean isLeftOut = switch (kind) {
+                    case UNION -> score != null && source < index;
+                    case INTER -> score == null;
+                    case DIFF -> score != null && source > 0;
+                };
+                if (isLeftOut) continue;
+                Double sum = sums[i];
+                if (score != null)
+                    sum = sum == null ? weighted(score, source) : aggregate.of(sum, weighted(score, source));
+                sums[keptCount] = sum;
+                left.set(keptCount++, left.get(i));
+            }
+            left.subList(keptCount, left.size()).clear();
         }
-        return sum;
+        for (int i = 0; i < left.size(); i++)
+            left.set(i, new Scored(left.get(i).member(), Objects.requireNonNull(sums[i])));
+        return left;
+    }
+
+    private @Nullable Double[] scores(Transaction transaction, int source, List<Scored> members) {
+        return Source.of(transaction, sources.get(source))
+                .scores
+                .apply(members.stream().map(Scored::member).toList());
     }
 
     private double weighted(double score, int source) {

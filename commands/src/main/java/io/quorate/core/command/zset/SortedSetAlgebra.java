@@ -80,6 +80,13 @@ public final class SortedSetAlgebra {
         return kind == Kind.DIFF ? "" : " [WEIGHTS weight [weight ...]] [AGGREGATE <SUM | MIN | MAX>]";
     }
 
+    private static String cost(Kind kind) {
+        return kind == Kind.INTER
+                ? "O(N*K)+O(M*log(M)) where N is the size of the smallest sorted set, K the number of keys and M the"
+                        + " size of the result"
+                : "O(N*log(N)) where N is the number of members in all of them";
+    }
+
     private static String what(Kind kind) {
         return switch (kind) {
             case UNION -> "members that are in any of the sorted sets";
@@ -94,7 +101,7 @@ public final class SortedSetAlgebra {
                 .flags(READONLY, MOVABLEKEYS)
                 .keys(KeyRange.counted(1, RO, ACCESS))
                 .since("6.2.0")
-                .complexity("O(N*log(N)) where N is the number of members in all of them")
+                .complexity(cost(kind))
                 .summary("Returns the " + what(kind) + ".")
                 .syntax("numkeys key [key ...]" + options(kind) + " [WITHSCORES]")
                 .examples("2 %zset %zset WITHSCORES")
@@ -124,7 +131,7 @@ public final class SortedSetAlgebra {
                 .keys(KeyRange.one(1, OW, UPDATE))
                 .keys(KeyRange.counted(2, RO, ACCESS))
                 .since(since)
-                .complexity("O(N*log(N)) where N is the number of members in all of them")
+                .complexity(cost(kind))
                 .summary("Stores the " + what(kind) + " as a new sorted set, and returns their number.")
                 .syntax("destination numkeys key [key ...]" + options(kind))
                 .examples("%zset 2 %zset %zset")
@@ -169,7 +176,7 @@ public final class SortedSetAlgebra {
     }
 
     private ScoredSelection selection(List<Key> sources) {
-        return new ScoredSelection(kind, aggregate, weights, sources, 0, 0);
+        return ScoredSelection.of(execution.transaction(), kind, aggregate, weights, sources);
     }
 
     private void readOptions(boolean mayHaveScores) {

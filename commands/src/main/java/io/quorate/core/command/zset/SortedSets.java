@@ -41,6 +41,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// Sorted sets: single members with scores, added, removed and read. Ranges are in [SortedSetRanges].
 public final class SortedSets {
@@ -153,7 +154,7 @@ public final class SortedSets {
                         .examples("%zset %member")
                         .leaderless(Way.READ_NAMED)
                         .elements(ElementNames.one(2))
-                        .does(run -> score(read(run, 1), run.argument(2))),
+                        .does(run -> reply(read(run, 1).score(run.argument(2)))),
                 named("zmscore")
                         .arity(-3)
                         .flags(READONLY, FAST)
@@ -289,17 +290,16 @@ public final class SortedSets {
         return new Ranking(execution.transaction(), key, execution.read(key, Head.SORTED_SET));
     }
 
-    private static Reply score(Ranking ranking, byte[] member) {
-        Double score = ranking.score(member);
+    private static Reply reply(@Nullable Double score) {
         return score == null ? Reply.NULL : new Reply.Real(score);
     }
 
     private static Reply scores(Execution execution) {
         Ranking ranking = read(execution, 1);
         List<byte[]> members = Arrays.asList(execution.arguments()).subList(2, execution.count());
-        ranking.require(members);
-        return Reply.array(
-                members.stream().map(member -> score(ranking, member)).toList());
+        List<Reply> scores = new ArrayList<>(members.size());
+        for (Double score : ranking.scores(members)) scores.add(reply(score));
+        return Reply.array(scores);
     }
 
     private static Reply rank(Execution execution, boolean isReversed) {

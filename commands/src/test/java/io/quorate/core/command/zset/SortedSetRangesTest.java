@@ -5,6 +5,26 @@ import org.junit.jupiter.api.Test;
 
 class SortedSetRangesTest {
     @Test
+    void infiniteBoundsIncludeInfiniteScoresUnlessTheyAreOpen() {
+        Transcript.play("""
+            > ZADD z -inf low 1 one +inf high
+            (integer) 3
+            > ZCOUNT z -inf +inf
+            (integer) 3
+            > ZCOUNT z (-inf (+inf
+            (integer) 1
+            > ZRANGEBYSCORE z (-inf +inf LIMIT 1 5
+            1) "high"
+            > ZRANGEBYSCORE z -inf -inf LIMIT 0 5
+            1) "low"
+            > ZRANGEBYSCORE z 2 1 LIMIT 0 5
+            (empty array)
+            > ZRANGEBYSCORE z -inf +inf LIMIT 4 1
+            (empty array)
+            """);
+    }
+
+    @Test
     void namesAreFoundWhereScoresFollowTheirOrder() {
         Transcript.play("""
             > ZADD fruit 1 apple 2 banana 2 cherry 7 damson 9 elder
