@@ -36,6 +36,11 @@ public interface Continuation {
         return false;
     }
 
+    /// True for the head or an element of a key that is [held][#holds(Key)].
+    default boolean holdsRow(RowKey row) {
+        return false;
+    }
+
     /// The key whose value is being built; null if there is none.
     default @Nullable Key destination() {
         return null;

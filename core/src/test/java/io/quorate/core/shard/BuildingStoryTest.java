@@ -2,6 +2,10 @@ package io.quorate.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.command.Command;
+import io.quorate.core.command.Execution;
+import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.store.Page;
@@ -138,6 +142,38 @@ class BuildingStoryTest {
         node.rest();
         assertThat(client.heard()).containsExactly("1");
         assertThat(other.lastHeard()).isEqualTo("[1]");
+    }
+
+    /// Adds a member to a key that it has not named, as a script may.
+    private Reply addUnnamed(Execution execution) {
+        byte[][] words = Talker.words("SADD set new");
+        return execution.run(Objects.requireNonNull(node.shard.commands().find(words[0])), execution.part(words));
+    }
+
+    @Test
+    void aScriptThatWritesToItsSourceWithoutNamingItWaits() {
+        Command script = Command.named("unnamed")
+                .arity(2)
+                .flags(Command.Flag.WRITE)
+                .keys(KeyRange.one(1, KeyRange.Use.RW))
+                .does(this::addUnnamed);
+        node = Node.serving(Node.CONFIG, script);
+        client = node.connect();
+        other = node.connect();
+        aLargeSet();
+        begin("MOVE set 1");
+        other.say("UNNAMED free");
+        for (int i = 0; i < 5; i++) {
+            node.store.step();
+            node.endTurn();
+        }
+        assertThat(other.heard()).isEmpty();
+
+        node.rest();
+        other.say("SMEMBERS set").say("SELECT 1").say("SCARD set");
+        node.rest();
+        assertThat(client.heard()).containsExactly("1");
+        assertThat(other.heard()).containsExactly("1", "[new]", "OK", "" + ELEMENTS);
     }
 
     @Test

@@ -274,6 +274,19 @@ public final class Building implements Continuation {
     }
 
     @Override
+    public boolean holdsRow(RowKey row) {
+        RowKey first = row.kind() == RowKey.ELEMENT_SPACE ? Key.generationRow(row) : null;
+        for (int i = 0; i < before.size(); i++) {
+            Key key = plan.keys().get(i);
+            Head head = before.get(i);
+            if (first == null
+                    ? row.equals(key.head())
+                    : head != null && first.equals(key.element(head.generation(), NO_BYTES))) return true;
+        }
+        return false;
+    }
+
+    @Override
     public Key destination() {
         return plan.key();
     }

@@ -8,12 +8,14 @@ import io.quorate.core.shard.partition.PartitionObserver;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -80,10 +82,21 @@ final class LongRun implements PartitionObserver {
     /// @param written the keys that the request may write to
     /// @return whether the request has to wait
     boolean holdsUp(Connection connection, Supplier<List<Key>> written) {
+        return holdsUpIf(connection, underWay -> written.get().stream().anyMatch(underWay::holds));
+    }
+
+    /// As [#holdsUp], for the changes of a run. A script may write to keys that it has not named.
+    boolean holdsUpRun(Connection connection, Transaction run) {
+        return holdsUpIf(
+                connection,
+                underWay -> run.writeSet().changes().stream()
+                        .anyMatch(change -> change instanceof WriteSet.Change.OfRow row && underWay.holdsRow(row.key())));
+    }
+
+    private boolean holdsUpIf(Connection connection, Predicate<Continuation> isDisturbed) {
         Continuation underWay = rest;
         if (underWay == null || isHeldBy(connection) || !rules.hold(Rule.BUILT_FROM_ONE_STATE)) return false;
-        if (!underWay.holdsKeys()) return false;
-        if (written.get().stream().noneMatch(underWay::holds)) return false;
+        if (!underWay.holdsKeys() || !isDisturbed.test(underWay)) return false;
         heldUp.add(connection);
         return true;
     }

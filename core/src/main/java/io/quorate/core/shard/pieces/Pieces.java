@@ -72,8 +72,15 @@ public final class Pieces implements Holder {
                 : longRun.restOf(request.connection(), request.log().epoch());
     }
 
-    /// Drops a run that would change a reserved key.
+    /// Drops a run that would change a key that is reserved, or that the request under way protects. Reads that delete
+    /// expired keys pass, and so do flushes.
     public Verdict awaitBuilds(Request request, Transaction run, Reply reply) {
+        boolean mayDisturb =
+                longRun.isUnderWay() && !run.isReadOnly() && request.target().mayWrite();
+        if (mayDisturb && longRun.holdsUpRun(request.connection(), run)) {
+            request.heldBy(this);
+            return new Verdict.Wait(WaitReason.KEYS);
+        }
         if (!reservations.holdsUp(request, run, reply)) return CONTINUE;
         free(request);
         return new Verdict.Wait(WaitReason.KEYS);

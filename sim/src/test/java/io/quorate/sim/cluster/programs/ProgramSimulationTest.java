@@ -41,6 +41,14 @@ class ProgramSimulationTest {
                 .isEmpty();
     }
 
+    /// A script writes to a list that it has not named, while `MOVE` copies the list in pieces.
+    @Test
+    @Tag("seeds")
+    void aWriteOfAScriptIsNotLostInAMove() {
+        assertThat(ProgramSimulation.PLAN.run(-8442402527100273880L).violation())
+                .isEmpty();
+    }
+
     @Test
     @Tag("slow")
     void theSameSeedGivesTheSameTrace() {
