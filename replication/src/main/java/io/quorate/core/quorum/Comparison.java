@@ -79,6 +79,7 @@ final class Comparison {
     void begin() {
         Leaves leaves = site.rows.leaves();
         if (leaves.countedTo() != null) {
+            site.rows.count(); // a page that could not be read has interrupted it
             then.accept(false);
             return;
         }

@@ -77,7 +77,7 @@ public final class QuorumReplica {
         concurrent = new ConcurrentWrites(self.node(), env);
         var rows = new OwnRows(copy, new Leaves(firstSlot, slotCount), rules, concurrent, env);
         site = new Site(self, env, config, rules, stamps, rows, seats);
-        ranges = new Ranges(env, rows, rules);
+        ranges = new Ranges(env, rows, config, rules);
         answers = new Answers(site, ranges, open);
         site.answers(answers);
         site.uninformed(true);

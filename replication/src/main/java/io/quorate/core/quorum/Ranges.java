@@ -7,6 +7,8 @@ import io.quorate.core.rule.Rules;
 import io.quorate.core.store.RowKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// Describes ranges of this node's rows by digests. A long range is read page by page, one in a turn.
@@ -21,36 +23,51 @@ final class Ranges {
 
     private static final int PAGE_ROWS = 500;
 
+    /// A description ends after this part of the time in which it must be answered.
+    private static final int ANSWER_PARTS = 4;
+
+    /// The digest of the last part of a description that has ended early. Rows have it by a chance of 1 in 2^64.
+    private static final long UNREAD = 0x9E3779B97F4A7C15L;
+
     private final QuorumEnv env;
     private final OwnRows rows;
     private final int itemsMax;
     private final int pageRows;
+    private final long describingNanosMax;
 
-    Ranges(QuorumEnv env, OwnRows rows, Rules rules) {
+    Ranges(QuorumEnv env, OwnRows rows, QuorumConfig config, Rules rules) {
+        describingNanosMax = config.answerTime().toNanos() / ANSWER_PARTS;
         this.env = env;
         this.rows = rows;
         itemsMax = rules.limit(ITEMS_MAX, 1);
         pageRows = rules.limit(PAGE_ROWS, 1);
     }
 
-    /// Describes a range: its rows if there are few, else its parts.
+    /// Describes a range: its rows if there are few, else its parts. A range may have more rows than can be read in the
+    /// time for an answer. The last part then has the rest, and differs from the rows of any replica.
     void describe(RowKey from, RowKey to, Consumer<Reply> then) {
         List<Item> items = new ArrayList<>();
         var parts = new PartList(from, Math.min(PART_ROWS, itemsMax));
+        long beganNanos = env.monotonicNanos();
         read(
                 from,
                 to,
+                () -> !items.isEmpty() && env.monotonicNanos() - beganNanos > describingNanosMax,
                 (row, digest) -> {
                     if (items.size() <= itemsMax) items.add(new Item(row, digest));
                     parts.add(row, digest);
                 },
-                () -> then.accept(items.size() <= itemsMax ? new Reply.Items(items) : new Reply.Parts(parts.toParts())),
+                rest -> {
+                    rest.ifPresent(first -> parts.parts.add(new Part(first, UNREAD)));
+                    boolean isFew = rest.isEmpty() && items.size() <= itemsMax;
+                    then.accept(isFew ? new Reply.Items(items) : new Reply.Parts(parts.toParts()));
+                },
                 why -> then.accept(new Reply.Refused(why)));
     }
 
     /// Adds up the digests of neighbouring ranges.
     ///
-    /// @param parts the ranges; their own digests are ignored
+    /// @param parts the ranges; one that the other replica has not read is not read here either
     /// @param to end of the last range
     /// @param refused takes the reason if the rows cannot be read
     void sums(List<Part> parts, RowKey to, Consumer<List<Long>> then, Consumer<String> refused) {
@@ -58,13 +75,14 @@ final class Ranges {
         int[] at = {0};
         read(
                 parts.getFirst().from(),
-                to,
+                parts.getLast().digest() == UNREAD ? parts.getLast().from() : to,
+                () -> false,
                 (row, digest) -> {
                     while (at[0] + 1 < sums.length
                             && row.compareTo(parts.get(at[0] + 1).from()) >= 0) at[0]++;
                     sums[at[0]] += digest;
                 },
-                () -> {
+                _ -> {
                     List<Long> all = new ArrayList<>(sums.length);
                     for (long sum : sums) all.add(sum);
                     then.accept(all);
@@ -76,14 +94,17 @@ final class Ranges {
         void row(RowKey row, long digest);
     }
 
-    private void read(RowKey from, RowKey to, Each each, Runnable then, Consumer<String> refused) {
+    /// @param then takes the start of the rows that were not read because it was late
+    private void read(
+            RowKey from, RowKey to, BooleanSupplier isLate, Each each, Consumer<Optional<RowKey>> then, Consumer<String> refused) {
         // Digests need not be durable: what a crash takes is found again by a later comparison.
         rows.whenApplied(
                 cells -> cells.part(from, to, pageRows),
                 part -> {
                     part.rows().forEach((row, cell) -> each.row(row, Rowset.digest(row, cell)));
-                    if (part.end().isEmpty()) then.run();
-                    else env.schedule(0, () -> read(part.end().get(), to, each, then, refused));
+                    Optional<RowKey> rest = part.end().filter(next -> next.compareTo(to) < 0);
+                    if (rest.isEmpty() || isLate.getAsBoolean()) then.accept(rest);
+                    else env.schedule(0, () -> read(rest.get(), to, isLate, each, then, refused));
                 },
                 refused);
     }

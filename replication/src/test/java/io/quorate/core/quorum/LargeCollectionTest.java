@@ -83,6 +83,17 @@ class LargeCollectionTest {
     }
 
     @Test
+    void aLeafIsRepairedThoughItTakesLongerToReadThanAnAnswerMay() {
+        replicas.pass(5_000);
+        add(1, List.of(element("set", 1), element("set", ELEMENTS + 1), element("set", 2 * ELEMENTS + 1)));
+        replicas.slowPages(QuorumConfig.DEFAULT.answerTime().toNanos() / 20); // the leaf has 40 pages
+
+        replicas.pass(120_000);
+
+        assertEqualWith(ELEMENTS + 3);
+    }
+
+    @Test
     void manyElementsThatOneSideLacksMoveInBothDirections() {
         replicas.pass(5_000);
         add(

@@ -25,6 +25,9 @@ final class MemoryCopy implements Copy, Copy.Cells {
     /// Whether the disk fails for now.
     boolean isBroken;
 
+    /// Runs for each page that is read.
+    Runnable onPage = () -> {};
+
     private final Deque<Runnable> outcomes = new ArrayDeque<>();
     private boolean isTelling;
     private Marks marks = Marks.NONE;
@@ -76,6 +79,7 @@ final class MemoryCopy implements Copy, Copy.Cells {
 
     @Override
     public SortedMap<RowKey, Cell> page(RowKey from, RowKey to, int rowsMax) {
+        onPage.run();
         return first(rows.subMap(from, to), rowsMax);
     }
 

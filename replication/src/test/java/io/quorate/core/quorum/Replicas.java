@@ -194,6 +194,11 @@ public final class Replicas {
         cutOff.add(new NodeId(number));
     }
 
+    /// Lets each page that a replica reads take time.
+    void slowPages(long nanos) {
+        for (Member member : members) member.copy.onPage = () -> nowNanos += nanos;
+    }
+
     public void heal() {
         cutOff.clear();
     }
@@ -215,9 +220,9 @@ public final class Replicas {
         long until = nowNanos + nanos;
         while (!tasks.isEmpty() && tasks.peek().atNanos() <= until) {
             Task next = tasks.remove();
-            nowNanos = next.atNanos();
+            nowNanos = Math.max(nowNanos, next.atNanos());
             next.action().run();
         }
-        nowNanos = until;
+        nowNanos = Math.max(nowNanos, until);
     }
 }

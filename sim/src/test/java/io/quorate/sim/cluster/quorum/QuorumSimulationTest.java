@@ -47,6 +47,12 @@ class QuorumSimulationTest {
         KnownSeeds.assertCaught("quorum", rule, QuorumSimulation.PLAN);
     }
 
+    /// A page cannot be read while a new replica counts its rows.
+    @Test
+    void aNewReplicaIsFilledThoughItsCountWasInterrupted() {
+        assertThat(QuorumSimulation.PLAN.run(2583473009844226894L).violation()).isEmpty();
+    }
+
     /// The last write of a row is not acknowledged, and follows an acknowledged one of the same process.
     @Test
     void aValueThatItsOwnWriterHasReplacedNeedNotBeListed() {
