@@ -96,7 +96,12 @@ final class Ranges {
 
     /// @param then takes the start of the rows that were not read because it was late
     private void read(
-            RowKey from, RowKey to, BooleanSupplier isLate, Each each, Consumer<Optional<RowKey>> then, Consumer<String> refused) {
+            RowKey from,
+            RowKey to,
+            BooleanSupplier isLate,
+            Each each,
+            Consumer<Optional<RowKey>> then,
+            Consumer<String> refused) {
         // Digests need not be durable: what a crash takes is found again by a later comparison.
         rows.whenApplied(
                 cells -> cells.part(from, to, pageRows),

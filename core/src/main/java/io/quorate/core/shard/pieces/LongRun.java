@@ -90,7 +90,8 @@ final class LongRun implements PartitionObserver {
         return holdsUpIf(
                 connection,
                 underWay -> run.writeSet().changes().stream()
-                        .anyMatch(change -> change instanceof WriteSet.Change.OfRow row && underWay.holdsRow(row.key())));
+                        .anyMatch(
+                                change -> change instanceof WriteSet.Change.OfRow row && underWay.holdsRow(row.key())));
     }
 
     private boolean holdsUpIf(Connection connection, Predicate<Continuation> isDisturbed) {
