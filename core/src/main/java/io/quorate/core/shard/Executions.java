@@ -100,7 +100,9 @@ final class Executions {
             execution.effect(() -> features.transactions.end(request.connection()));
         Reply reply = runInside(prefixes, request, execution);
         features.blocking.remote().keepReply(request, execution, reply);
-        return reply;
+        return reply instanceof Reply.Blocked blocked && BlockingRequests.isLastRun(request)
+                ? blocked.nothing()
+                : reply;
     }
 
     private Reply runInside(List<Prefix> prefixes, Request request, Execution execution) {

@@ -114,7 +114,7 @@ public final class RequestParser {
                 throw new Refusal("ERR RANGE may read many partitions, so " + upper(given.words()[0])
                         + " has no meaning for it: it takes AT and AFTER");
             }
-        } else if (command.keys().isEmpty()) {
+        } else if (command.keys().isEmpty() && !connection.isNode()) { // a node passes its client's level on
             throw new Refusal(
                     "ERR '" + command.name() + "' names no key, so " + upper(first) + " has no meaning for it");
         }

@@ -383,15 +383,14 @@ class ForwardedWaitTest {
         assertThat(client.heard()).containsExactly("[list, a]");
     }
 
-    /// As for any write whose leader is silent.
+    /// As for any write, or any read, whose leader is silent.
     @Test
     void anEndOfTimeWithoutALeaderIsUncertain() {
         var client = waitingAt(2, "BLPOP list 4");
         var reader = waitingAt(2, "XREAD BLOCK 4000 STREAMS stream $");
         cluster.isolate(2);
-        cluster.rest(Duration.ofMillis(4_100));
-        assertThat(reader.heard()).containsExactly("nil");
-        cluster.rest(Duration.ofSeconds(20));
+        cluster.rest(Duration.ofSeconds(24));
+        assertThat(reader.heard()).singleElement().asString().endsWith("nothing was done");
         assertThat(client.heard()).singleElement().asString().startsWith("UNCERTAIN the time is over");
     }
 

@@ -7,6 +7,8 @@ import io.quorate.core.rule.Rules;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Requests that reach a node which does not lead their partition.
 class ForwardingTest {
@@ -21,6 +23,20 @@ class ForwardingTest {
         var client = plainAt(2).say("SET k v", "GET k", "INCR n");
         cluster.settle();
         assertThat(client.heard()).containsExactly("OK", "v", "1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"linearizable", "causal", "eventual"})
+    void commandsAboutAllKeysAreForwardedAtTheLevelOfTheirConnection(String level) {
+        var client = plainAt(2).say("CONSISTENCY " + level, "SET k v");
+        for (String line :
+                List.of("DBSIZE", "KEYS *", "SCAN 0", "RANDOMKEY", "FLUSHDB", "FLUSHALL", "AT causal DBSIZE")) {
+            cluster.rest(Duration.ofSeconds(1));
+            client.say(line);
+        }
+        cluster.settle();
+        assertThat(client.heard()).startsWith("OK", "OK", "1", "[k]", "[0, [k]]", "k", "OK", "OK");
+        assertThat(client.heard().getLast()).contains("names no key");
     }
 
     @Test

@@ -100,7 +100,8 @@ public final class Transcript {
                 words.stream().filter(Transcript.this::isKey).forEach(keys::add);
             if (meant == null) return;
             usesAllKeys |= meant.isAboutAllKeys();
-            writes |= meant.is(Command.Flag.WRITE) || meant.is(Command.Flag.MAY_REPLICATE);
+            writes |= meant.is(Command.Flag.WRITE)
+                    || meant.is(Command.Flag.MAY_REPLICATE) && !meant.is(Command.Flag.READONLY);
         }
 
         /// The commands to send, each as its words.

@@ -12,7 +12,6 @@ import io.quorate.core.shard.multi.MultiState;
 import io.quorate.core.shard.partition.PartitionObserver;
 import io.quorate.core.shard.partition.Target;
 import io.quorate.core.shard.request.Connection;
-import io.quorate.core.shard.request.Prefix;
 import io.quorate.core.shard.request.Request;
 import io.quorate.core.shard.request.Scheduler;
 import io.quorate.core.shard.request.ShardContext;
@@ -101,7 +100,8 @@ public final class BlockingRequests implements PartitionObserver {
         return request.ticket() == null ? hasWaited(request) : !RemoteWaiters.isEndOfWait(request);
     }
 
-    /// True if a request has waited in vain, and runs once more for a prefix that records its reply.
+    /// True if a request has waited in vain, and runs once more. Its nil is then a reply like any other: the earlier
+    /// runs may have been those of a deposed leader, or have seen writes that are lost.
     public static boolean isLastRun(Request request) {
         Ticket ticket = request.ticket();
         return BlockingState.of(request).isLastRun || ticket != null && ticket.isLastRun();
@@ -265,8 +265,7 @@ public final class BlockingRequests implements PartitionObserver {
         if (!wait.isCurrent() || !keyWaits.end(wait, reply)) return;
         Request request = wait.request();
         BlockingState state = BlockingState.of(request);
-        boolean isRecorded = isPop(request.command()) && request.options().has(Prefix::recordsReplies);
-        if (isRecorded && !(reply instanceof Reply.Error) && !state.isLastRun) {
+        if (!(reply instanceof Reply.Error) && !state.isLastRun && shard.rules().hold(Rule.WAIT_ENDS_AT_LEADER)) {
             state.isLastRun = true;
             wait.runs();
             keyWaits.end(wait, reply); // ends the wait if the last run is told to wait on

@@ -17,7 +17,7 @@ final class BlockingState {
     boolean hasGivenWay;
     /// As [#hasGivenWay], for a waiter that reads rows. That may be the same waiter, after its node has answered.
     boolean hasAwaitedRead;
-    /// True if the request has waited in vain under `ONCE`: if it finds nothing once more, that is its reply.
+    /// True if the request has waited in vain: if it finds nothing once more, that is its reply.
     boolean isLastRun;
     /// The reason why this node does not carry the request out; answered if no other node does, either.
     Reply refusal = Reply.NULL;

@@ -132,7 +132,7 @@ public record ForwardedWaits(ShardContext shard, BlockingRequests blocking, Forw
         } else if (Route.isMoved(held.reply())) {
             followMove(request);
         } else if (state.isLastRun && mayAskAgain(held.reply())) {
-            scheduler.wake(request, UNKNOWN);
+            scheduler.wake(request, request.target().mayWrite() ? UNKNOWN : held.reply());
         } else if (state.keyWait != null && mayAskAgain(held.reply())) {
             scheduler.park(request, blocking.awaitData(request));
             shard.env().schedule(RETRY_NANOS, () -> askAgain(request.connection()));

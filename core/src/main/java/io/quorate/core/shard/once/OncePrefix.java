@@ -75,11 +75,6 @@ public record OncePrefix(ShardContext shard, TransactionCommands transactions, A
     }
 
     @Override
-    public boolean recordsReplies() {
-        return true;
-    }
-
-    @Override
     public void admit(Command command) {
         if (command.keys().isEmpty()) throw OnceToken.uncovered("'" + command.name() + "' names no key");
     }

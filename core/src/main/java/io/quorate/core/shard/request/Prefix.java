@@ -62,11 +62,6 @@ public interface Prefix extends Command.Body {
         return false;
     }
 
-    /// True if the prefix records replies. A pop that has waited in vain then runs a last time.
-    default boolean recordsReplies() {
-        return false;
-    }
-
     /// Checks the command behind the prefix. A command without keys is refused afterwards.
     ///
     /// @throws Refusal if the prefix has no meaning for the command

@@ -49,6 +49,14 @@ class ProgramSimulationTest {
                 .isEmpty();
     }
 
+    /// A deposed leader tells an `XREAD` to wait, although the stream has entries.
+    @Test
+    @Tag("seeds")
+    void aWaitDoesNotEndWithTheNilOfADeposedLeader() {
+        assertThat(ProgramSimulation.PLAN.run(-2789049553109451455L).violation())
+                .isEmpty();
+    }
+
     @Test
     @Tag("slow")
     void theSameSeedGivesTheSameTrace() {
