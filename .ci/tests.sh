@@ -3,7 +3,7 @@
 # Profiles of the simulator, with the number of seeds for each: fixed seeds for --slow, and fresh ones for --soak. From
 # 1,000 seeds on, a storm also demands every rare event of its profile.
 fixed_storms=all=20,transactions=15,moves=15,feed=5,programs=4,node=15,log=10,commands=4,quorum=5,tables=2,watermark=2,lock=2,session=2,once=2,outage=2,clocks=2,admin=2
-fresh_storms=all=150,transactions=100,moves=100,feed=100,programs=100,node=1000,log=500,commands=120,quorum=200,tables=25,watermark=20,lock=20,session=20,once=20,outage=10,clocks=20,admin=10
+fresh_storms=programs=100,quorum=200,commands=120,all=150,transactions=100,moves=100,feed=100,node=1000,log=500,tables=25,watermark=20,lock=20,session=20,once=20,outage=10,clocks=20,admin=10
 
 # The first fixed seed. The tests of `sim` run lower ones.
 first_seed=1001
