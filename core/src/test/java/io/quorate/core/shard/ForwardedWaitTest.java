@@ -390,7 +390,7 @@ class ForwardedWaitTest {
         var reader = waitingAt(2, "XREAD BLOCK 4000 STREAMS stream $");
         cluster.isolate(2);
         cluster.rest(Duration.ofSeconds(24));
-        assertThat(reader.heard()).singleElement().asString().endsWith("nothing was done");
+        assertThat(reader.heard()).singleElement().asString().startsWith("TRYAGAIN");
         assertThat(client.heard()).singleElement().asString().startsWith("UNCERTAIN the time is over");
     }
 
