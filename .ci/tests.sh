@@ -163,7 +163,7 @@ run_tests() {
     : >"$began"
     case $level in
     fast) verify 'none() | fast' "$module_timeout" -T 1C -pl "$without_spark" "$@" ;;
-    slow) verify slow "$module_timeout" -Djapicmp.skip=false -Dquorate.spark.tags=slow "$@" ;;
+    slow) verify slow "$module_timeout" -T 1C -Djapicmp.skip=false -Dquorate.spark.tags=slow "$@" ;;
     soak) soak "$@" ;;
     renew-seeds) verify rules -Dquorate.soak=true -pl sim -am "$@" ;;
     chosen) verify '' "$@" ;;
