@@ -45,8 +45,7 @@ public final class KnownSeeds {
             Rule.SYNCED_DAMAGE_IS_REFUSED,
             Rule.TARGET_TAKES_TIME,
             Rule.UNFINISHED_IS_NOT_SWEPT,
-            Rule.WATERMARK_BINDS_ALL_REPLICAS,
-            Rule.WRITE_WAKES_WAITS);
+            Rule.WATERMARK_BINDS_ALL_REPLICAS);
 
     private KnownSeeds() {}
 

@@ -47,8 +47,6 @@ public enum Rule {
     DELETION_HIDES_ROWS("a fetched row outlives the deletion of all keys"),
     /// A write to a watched key breaks the watch.
     WRITE_BREAKS_WATCH("a write leaves the watches of its key whole"),
-    /// A write to a key wakes the clients that wait for data in it.
-    WRITE_WAKES_WAITS("a write wakes nobody who waits for its key"),
     /// A listing that takes several turns includes writes to the part already listed, so its result is that of its
     /// end.
     LISTING_KEEPS_UP("a listing of keys misses what is written behind it"),
@@ -228,6 +226,8 @@ public enum Rule {
     WAIT_STAYS_FORWARDED(Part.ROUTE, "a waiting client is in the leader's line twice"),
     /// A leader pops for the client of another node only after that node has said that the client is still there.
     WAITER_IS_PRESENT(Part.ROUTE, "pop for a client that has left"),
+    /// A write to a key wakes the clients that wait for data in it.
+    WRITE_WAKES_WAITS(Part.ROUTE, "a write wakes nobody who waits for its key"),
     /// If a message about changed keys is lost, clients drop all that they have read.
     LOST_CHANGE_DROPS_ALL(Part.TRACKING, "a lost message about changed keys goes unnoticed"),
     /// While a leader cannot be heard, clients drop again and again what they have read.

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -166,7 +167,7 @@ final class CachedRanges {
     private int rank(RowKey key) {
         if (key.bytes().length > Signposts.KEY_BYTES_MAX) return rows.rank(key.bytes());
         int place = key.hashCode() & RANKED_KEYS - 1;
-        if (!key.equals(rankedKeys[place])) {
+        if (!Objects.equals(key, rankedKeys[place])) {
             rankedKeys[place] = key;
             ranks[place] = rows.rank(key.bytes());
         }

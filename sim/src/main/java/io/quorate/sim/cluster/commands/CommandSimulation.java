@@ -85,6 +85,7 @@ public final class CommandSimulation {
             Rule.WAIT_ENDS_AT_LEADER,
             Rule.WAIT_STAYS_FORWARDED,
             Rule.WAITER_IS_PRESENT,
+            Rule.WRITE_WAKES_WAITS,
             Rule.LOST_CHANGE_DROPS_ALL,
             Rule.EARLY_DROP_IS_REPEATED);
 

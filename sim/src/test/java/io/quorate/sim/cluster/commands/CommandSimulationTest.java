@@ -45,6 +45,7 @@ class CommandSimulationTest {
                 "WAIT_ENDS_AT_LEADER",
                 "WAIT_STAYS_FORWARDED",
                 "WAITER_IS_PRESENT",
+                "WRITE_WAKES_WAITS",
                 "LOST_CHANGE_DROPS_ALL",
                 "EARLY_DROP_IS_REPEATED"
             })
