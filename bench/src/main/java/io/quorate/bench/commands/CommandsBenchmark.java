@@ -254,6 +254,9 @@ public final class CommandsBenchmark implements Benchmark {
                         new Trial(
                                 row.at(row.size() / 10),
                                 stores.values().iterator().next()));
+            // Writing a large copy, and deleting that of the row before, goes on in the background.
+            if (row.keys() == Row.Keys.REFILLED)
+                Calm.await(servers.values().stream().flatMap(List::stream).toList());
             Rounds.Window<Map.Entry<String, Trial>, Sample, IOException> turn = (side, _) -> {
                 if (window.compareTo(CALM_WINDOW) >= 0) Calm.await(serversBeside(side.getKey()));
                 return side.getValue().window(window);
