@@ -43,7 +43,6 @@ final class HyperLogLog {
     private static final int EQUAL_RUN_MAX = 4;
 
     private static final long UPPER_BITS = 0x8080808080808080L;
-    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private static final long SEED = 0xadc83b19L;
@@ -51,22 +50,25 @@ final class HyperLogLog {
     private static final double ALPHA = 0.7213475204444817;
 
     private final byte[] registers = new byte[REGISTERS];
-    /// True if the value it was read from was dense: it never becomes sparse again.
+    /// True if a value that it has read was dense: it never becomes sparse again.
     private boolean isDense;
 
     /// Reads a value.
     ///
     /// @throws Refusal if the bytes are none
     static HyperLogLog of(byte[] value, int offset, int length) {
-        requireHeader(value, offset, length);
         var read = new HyperLogLog();
-        read.isDense = value[offset + 4] == DENSE;
-        if (read.isDense) {
-            read.readDense(value, offset + HEADER);
-        } else {
-            read.readRuns(value, offset + HEADER, offset + length);
-        }
+        read.add(value, offset, length);
         return read;
+    }
+
+    /// Counts what a value has counted.
+    ///
+    /// @throws Refusal if the bytes are none
+    void add(byte[] value, int offset, int length) {
+        requireHeader(value, offset, length);
+        if (value[offset + 4] == DENSE) addDense(value, offset + HEADER);
+        else addRuns(value, offset + HEADER, offset + length);
     }
 
     /// Checks the beginning of a value.
@@ -85,15 +87,24 @@ final class HyperLogLog {
         return header[4] == DENSE;
     }
 
-    /// Four registers lie in three bytes, the lowest bits first.
-    private void readDense(byte[] value, int from) {
-        for (int i = 0, at = from; i < REGISTERS; i += 4, at += 3) {
-            int bits = value[at] & 0xff | (value[at + 1] & 0xff) << 8 | (value[at + 2] & 0xff) << 16;
-            INT.set(registers, i, bits & 0x3f | bits << 2 & 0x3f00 | bits << 4 & 0x3f0000 | bits << 6 & 0x3f000000);
+    /// Eight registers lie in six bytes, the lowest bits first. They are read with the two bytes in front of them,
+    /// since
+    /// none need follow.
+    private void addDense(byte[] value, int from) {
+        isDense = true;
+        for (int i = 0, at = from - 2; i < REGISTERS; i += Long.BYTES, at += REGISTER_BITS) {
+            long others = (long) LONG.get(value, at) >>> Short.SIZE;
+            others = others & 0xffffff | others << 8 & 0x00ffffff00000000L;
+            others = others & 0x00000fff00000fffL | others << 4 & 0x0fff00000fff0000L;
+            others = others & 0x003f003f003f003fL | others << 2 & 0x3f003f003f003f00L;
+            long own = (long) LONG.get(registers, i);
+            // A register has six bits, so eight are compared at once: an upper bit stays where the own one is not less.
+            long isOwn = (((own | UPPER_BITS) - others & UPPER_BITS) >>> 7) * 0xff;
+            LONG.set(registers, i, own & isOwn | others & ~isOwn);
         }
     }
 
-    private void readRuns(byte[] value, int from, int end) {
+    private void addRuns(byte[] value, int from, int end) {
         int register = 0;
         for (int at = from; at < end; at++) {
             int code = value[at] & 0xff;
@@ -109,7 +120,7 @@ final class HyperLogLog {
                 run = ((code & 0x3f) << 8 | value[at] & 0xff) + 1;
             }
             if (run > REGISTERS - register) throw corrupted();
-            if (height > 0) Arrays.fill(registers, register, register + run, (byte) height);
+            if (height > 0) for (int i = register; i < register + run; i++) raise(i, height);
             register += run;
         }
         if (register < REGISTERS) throw corrupted();
@@ -145,18 +156,6 @@ final class HyperLogLog {
         return true;
     }
 
-    /// Counts what another estimate has counted.
-    void add(HyperLogLog other) {
-        for (int i = 0; i < REGISTERS; i += Long.BYTES) {
-            long own = (long) LONG.get(registers, i);
-            long others = (long) LONG.get(other.registers, i);
-            // A register has six bits, so eight are compared at once: an upper bit stays where the own one is not less.
-            long isOwn = (((own | UPPER_BITS) - others & UPPER_BITS) >>> 7) * 0xff;
-            LONG.set(registers, i, own & isOwn | others & ~isOwn);
-        }
-        isDense |= other.isDense;
-    }
-
     /// MurmurHash64A (Appleby) of the bytes, with the seed of Redis.
     static long hash(byte[] bytes) {
         long factor = 0xc6a4a7935bd1e995L;
@@ -182,12 +181,16 @@ final class HyperLogLog {
     /// The estimated number of elements, by the estimator of Ertl 2017, "New cardinality estimation algorithms for
     /// HyperLogLog sketches".
     long count() {
-        int[] counts = new int[REGISTER_MAX + 1];
+        // Neighbours are often equal. With a lane for each, an increment need not wait for the one before.
+        int[] lanes = new int[(REGISTER_MAX + 1) * Long.BYTES];
         for (int i = 0; i < REGISTERS; i += Long.BYTES) {
             long eight = (long) LONG.get(registers, i);
             if (eight == 0) continue;
-            for (int bit = 0; bit < Long.SIZE; bit += Byte.SIZE) counts[(int) (eight >>> bit) & REGISTER_MAX]++;
+            for (int lane = 0; lane < Long.BYTES; lane++)
+                lanes[((int) (eight >>> lane * Byte.SIZE) & REGISTER_MAX) * Long.BYTES + lane]++;
         }
+        int[] counts = new int[REGISTER_MAX + 1];
+        for (int i = 0; i < lanes.length; i++) counts[i / Long.BYTES] += lanes[i];
         counts[0] += REGISTERS - Arrays.stream(counts).sum();
         double sum = REGISTERS * tau((REGISTERS - counts[RUN_BITS + 1]) / (double) REGISTERS);
         for (int height = RUN_BITS; height >= 1; height--) sum = (sum + counts[height]) / 2;

@@ -126,7 +126,7 @@ public final class HyperLogLogs {
         var all = new HyperLogLog();
         for (int place = 1; place < execution.count(); place++) {
             Head head = execution.readString(execution.key(place));
-            if (head != null) all.add(of(head));
+            if (head != null) all.add(head.row(), head.valueOffset(), head.valueLength());
         }
         return Reply.integer(all.count());
     }
@@ -142,7 +142,7 @@ public final class HyperLogLogs {
         var all = new HyperLogLog();
         for (int place = 1; place < execution.count(); place++) {
             Head head = execution.string(execution.key(place));
-            if (head != null) all.add(of(head));
+            if (head != null) all.add(head.row(), head.valueOffset(), head.valueLength());
         }
         Key key = execution.key(1);
         Head former = execution.string(key);
