@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Ranges of a partition's keys with all their live rows, in the newest state.
@@ -28,6 +29,9 @@ final class CachedRanges {
 
     /// Free memory below which no range is added: it would end after a few rows.
     private static final int ROOM_BYTES_MIN = 16 << 10;
+
+    /// Bytes of rows after which a read reports them.
+    private static final int UNCOUNTED_BYTES_MAX = 64 << 10;
 
     /// Keys whose ranks are remembered; a power of two.
     private static final int RANKED_KEYS = 16;
@@ -84,6 +88,13 @@ final class CachedRanges {
                 && stored.rows().stream().allMatch(row -> row.length() <= VALUE_BYTES_MAX);
     }
 
+    /// Counts a listing of keys that has missed the cache.
+    ///
+    /// @return true if many listings have begun there lately
+    boolean isHotListing(RowKey from) {
+        return from.kind() == RowKey.HEAD_SPACE && cache.isOftenListed(from) && cache.admitsHot() && hasRoom();
+    }
+
     /// True if the cache has room for a range with some rows.
     boolean hasRoom() {
         return cache.admits(ROOM_BYTES_MIN) && cache.admitsRange();
@@ -133,8 +144,10 @@ final class CachedRanges {
 
     /// The first rows with `from <= key < to`, behind some that are skipped.
     ///
+    /// @param counter learns the bytes of the rows, a few rows at a time
     /// @return null unless one range has all of them with their whole values
-    <T> @Nullable List<T> read(RowKey from, RowKey to, long skipped, int countMax, RowReader<T> reader) {
+    <T> @Nullable List<T> read(
+            RowKey from, RowKey to, long skipped, int countMax, RowReader<T> reader, LongConsumer counter) {
         Range range = read(from);
         if (range == null) return null;
         boolean isWhole = to.compareTo(range.to) <= 0;
@@ -144,11 +157,17 @@ final class CachedRanges {
         List<T> found = new ArrayList<>(count);
         if (count == 0) return found;
         PackedRows.Cursor cursor = rows.from((int) first);
+        long bytes = 0;
         for (int i = 0; i < count; i++) {
             RowReader.Row row = cursor.next();
             if (row.valueLength() < cursor.length()) return null;
             found.add(reader.read(row));
+            bytes += row.bytes();
+            if (bytes < UNCOUNTED_BYTES_MAX) continue;
+            counter.accept(bytes);
+            bytes = 0;
         }
+        counter.accept(bytes);
         return found;
     }
 

@@ -60,8 +60,13 @@ final class PackedLeaf implements PackedRows.Node {
         return marks[MARKS * index + 2];
     }
 
+    /// Prepares a row for [#show].
+    void enter(RowReader.Row row) {
+        row.in(data);
+    }
+
     void show(int index, RowReader.Row row) {
-        row.at(data, start(index), middle(index), start(index + 1));
+        row.at(start(index), middle(index), start(index + 1));
     }
 
     /// Number of rows in front of a key.

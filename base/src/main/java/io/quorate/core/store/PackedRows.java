@@ -171,7 +171,9 @@ final class PackedRows {
                 while (child < branch.size - 1 && index >= branch.counts[child]) index -= branch.counts[child++];
                 node = branch.children[child];
             }
-            return (PackedLeaf) node;
+            var found = (PackedLeaf) node;
+            found.enter(row);
+            return found;
         }
 
         /// The next row, which must exist. It is valid until the next call.

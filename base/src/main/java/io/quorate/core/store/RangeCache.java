@@ -1,5 +1,6 @@
 package io.quorate.core.store;
 
+import io.quorate.core.wire.Digests;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -77,6 +78,13 @@ final class RangeCache {
         return searches.count(end.hashCode()) % SEARCHES_MIN == 0;
     }
 
+    /// As [#isOftenReached], for the searches in a collection.
+    ///
+    /// @param end a key within the collection, or its end
+    boolean isOftenSearched(RowKey end) {
+        return searches.count(collectionOf(end)) % SEARCHES_MIN == 0;
+    }
+
     /// Counts a read of elements that has missed the cache.
     ///
     /// @return true if the collection has had many such reads lately
@@ -100,13 +108,19 @@ final class RangeCache {
         return isOftenMissed(from);
     }
 
+    /// As [#isOftenMissed], for the heads from one on. Starts that share the slot and two bytes of the hash count as
+    /// one.
+    boolean isOftenListed(RowKey head) {
+        return misses.count((int) Digests.mixed(head.prefix() >>> 24)) >= MISSES_MIN;
+    }
+
     /// Learns that the rows of a collection were not at hand.
     void wasCold(RowKey element) {
         misses.setBack(collectionOf(element), COLD_MISSES);
     }
 
     private static int collectionOf(RowKey element) {
-        return RowKey.hashOf(element.bytes(), 0, Key.ELEMENT_PREFIX);
+        return RowKey.hashOf(element.bytes(), 0, Math.min(element.bytes().length, Key.ELEMENT_PREFIX));
     }
 
     boolean isOverfull() {

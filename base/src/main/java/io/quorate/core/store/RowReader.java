@@ -32,15 +32,19 @@ public interface RowReader<T> {
             return this;
         }
 
-        /// Moves to a row whose value follows its key.
-        void at(byte[] bytes, int from, int middle, int to) {
+        /// Moves to an array with many rows.
+        void in(byte[] bytes) {
             keyBytes = bytes;
+            valueBytes = bytes;
+            isValueShared = false;
+        }
+
+        /// Moves to a row [in][#in] that array, whose value follows its key.
+        void at(int from, int middle, int to) {
             keyFrom = from;
             keyTo = middle;
-            valueBytes = bytes;
             valueFrom = middle;
             valueTo = to;
-            isValueShared = false;
         }
 
         /// A copy of the key from an index on.

@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,11 @@ abstract sealed class RowTransaction permits Transaction {
     private static final int FETCHED_ROWS_MAX = 1 << 17;
 
     private static final int REMOTE_ROWS_AHEAD = 16;
+
+    /// Bounds for the number of rows whose waits for memory overlap.
+    private static final int PREFETCHED_MIN = 4;
+
+    private static final int PREFETCHED_MAX = 64;
 
     /// Most writes of its own by which a transaction corrects a count. Each takes a search.
     private static final int COUNTED_WRITES_MAX = 64;
@@ -144,6 +150,7 @@ abstract sealed class RowTransaction permits Transaction {
         var values = new byte[rowKeys.size()] @Nullable [];
         List<RowKey> missing = new ArrayList<>();
         for (int i = 0; i < values.length && missing.size() < FETCHED_ROWS_MAX; i++) {
+            prefetch(rowKeys, i, row -> row);
             byte[] value = valueInMemory(rowKeys.get(i));
             if (value == null) missing.add(rowKeys.get(i));
             else if (!OrderedStore.isAbsent(value)) values[i] = value;
@@ -156,13 +163,24 @@ abstract sealed class RowTransaction permits Transaction {
     /// that they are fetched together.
     public final void requireRows(List<RowKey> rowKeys) {
         List<RowKey> missing = List.of();
-        for (RowKey row : rowKeys) {
+        for (int i = 0; i < rowKeys.size(); i++) {
+            prefetch(rowKeys, i, row -> row);
+            RowKey row = rowKeys.get(i);
             if (written(row) != null || isOfOwnGeneration(row) || version(row) != null) continue;
             if (missing.isEmpty()) missing = new ArrayList<>();
             missing.add(row);
             if (missing.size() == FETCHED_ROWS_MAX) break;
         }
         if (!missing.isEmpty()) throw new NotResidentException(missing, List.of());
+    }
+
+    /// Announces the lookup of one among several rows. The next ones are loaded into the processor's cache with it.
+    final <T> void prefetch(List<T> all, int index, Function<T, RowKey> row) {
+        if (index % PREFETCHED_MAX != 0 || all.size() - index < PREFETCHED_MIN || !rows.gainFromPrefetch()) return;
+        int[] hashes = new int[Math.min(PREFETCHED_MAX, all.size() - index)];
+        for (int i = 0; i < hashes.length; i++)
+            hashes[i] = row.apply(all.get(index + i)).hashCode();
+        rows.prefetch(hashes, hashes.length);
     }
 
     /// The value of a row, or [OrderedStore#ABSENT].
@@ -275,7 +293,9 @@ abstract sealed class RowTransaction permits Transaction {
         Page page = merged(scan, fetchedPage(scan));
         long liveCount =
                 page.next().isPresent() ? scan.rowCountMax() : page.rows().size();
-        if (isCacheable && rows.ranges().isWorthAdding(page.deadCount(), liveCount)) {
+        if (isCacheable
+                && (rows.ranges().isWorthAdding(page.deadCount(), liveCount)
+                        || rows.ranges().isHotListing(scan.from()))) {
             // The filter may have left rows out, and a cached range needs all of them.
             var unfiltered = new Scan(scan.from(), scan.to(), scan.rowCountMax() + 1, Scan.PREFIXES);
             rows.cacheRange(unfiltered, fetchedPage(unfiltered));
@@ -352,7 +372,7 @@ abstract sealed class RowTransaction permits Transaction {
     /// Announces a search for the front of a queue. The next rows of a busy queue are cached, so that its next
     /// searches take no seek in the store. Never fetches.
     ///
-    /// @param to the end of the queue, the same in each call
+    /// @param to the end of the queue
     public final void readAhead(RowKey from, RowKey to) {
         if (seesNewest() && !isOfOwnGeneration(from)) rows.readAhead(from, to);
     }
@@ -390,10 +410,7 @@ abstract sealed class RowTransaction permits Transaction {
             RowKey from, RowKey to, long skipped, int countMax, RowReader<T> reader) {
         if (!seesNewest() || !rows.ranges().has(from) || hasChanged(from, to)) return null;
         long before = readBytes;
-        List<T> found = rows.readCached(from, to, skipped, countMax, row -> {
-            countRead(row.bytes());
-            return reader.read(row);
-        });
+        List<T> found = rows.readCached(from, to, skipped, countMax, reader, this::countRead);
         if (found == null) readBytes = before;
         else seeAll();
         return found;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,10 @@ public final class Rows {
 
     /// Rows that are read ahead at a time. They cost about as much as the seeks that have shown a queue to be busy.
     private static final int AHEAD_ROWS = 16 * RangeCache.SEARCHES_MIN;
+
+    /// Times that a miss fills so many rows: about a millisecond, and a few times the cost of a rank that is not
+    /// cached.
+    private static final int FILLED_PIECES = 4;
 
     private final OrderedStore store;
     private final int partition;
@@ -203,11 +208,12 @@ public final class Rows {
     }
 
     /// See [CachedRanges#read].
-    <T> @Nullable List<T> readCached(RowKey from, RowKey to, long skipped, int countMax, RowReader<T> reader) {
-        List<T> found = ranges.read(from, to, skipped, countMax, reader);
+    <T> @Nullable List<T> readCached(
+            RowKey from, RowKey to, long skipped, int countMax, RowReader<T> reader, LongConsumer counter) {
+        List<T> found = ranges.read(from, to, skipped, countMax, reader, counter);
         CacheAudit audit = found == null ? null : audit();
         if (audit == null) return found;
-        List<Page.Row> whole = ranges.read(from, to, skipped, countMax, RowReader.Row::copy);
+        List<Page.Row> whole = ranges.read(from, to, skipped, countMax, RowReader.Row::copy, _ -> {});
         audit.checkRows(from, to, skipped, countMax, Objects.requireNonNull(whole));
         return found;
     }
@@ -269,9 +275,10 @@ public final class Rows {
         ranges.add(scan.from(), live.next().orElse(scan.to()), live.rows());
     }
 
-    /// Caches the first rows with `from <= key < to`, if many searches up to `to` have missed the cache lately.
+    /// Caches the first rows with `from <= key < to`, if many searches of their collection have missed the cache
+    /// lately.
     void readAhead(RowKey from, RowKey to) {
-        if (!ranges.has(from) && memory.ranges().admitsHot() && memory.ranges().isOftenReached(to))
+        if (!ranges.has(from) && memory.ranges().admitsHot() && memory.ranges().isOftenSearched(to))
             cacheAhead(from, to);
     }
 
@@ -284,8 +291,13 @@ public final class Rows {
         RangeCache shared = memory.ranges();
         if (bytes > shared.hotBytesMax() || !shared.isOftenMissed(from) || !shared.admitsHot()) return;
         ranges.add(from, first, List.of());
-        RowKey next = ranges.firstUncached(from);
-        if (next.compareTo(to) < 0 && !cacheAhead(next, to)) shared.wasCold(from);
+        for (int piece = 0; piece < FILLED_PIECES && shared.admitsHot(); piece++) {
+            RowKey next = ranges.firstUncached(from);
+            if (next.compareTo(to) >= 0) return;
+            if (cacheAhead(next, to)) continue;
+            if (piece == 0) shared.wasCold(from);
+            return;
+        }
     }
 
     /// @return false if the store would have to fetch the rows

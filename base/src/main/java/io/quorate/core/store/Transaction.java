@@ -254,7 +254,9 @@ public final class Transaction extends RowTransaction {
     public void require(List<Key> keys) {
         List<RowKey> missing = List.of();
         long bytes = 0;
-        for (Key key : keys) {
+        for (int i = 0; i < keys.size(); i++) {
+            prefetch(keys, i, Key::head);
+            Key key = keys.get(i);
             if (written(key.head()) != null) continue;
             Version version = version(key.head());
             if (version != null) {

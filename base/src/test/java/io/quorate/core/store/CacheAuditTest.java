@@ -40,11 +40,11 @@ class CacheAuditTest {
 
     @Test
     void rowsByRank() {
-        assertThat(rows.readCached(ALL.from(), ALL.to(), 1, 1, row -> row.key(1)[0]))
+        assertThat(rows.readCached(ALL.from(), ALL.to(), 1, 1, row -> row.key(1)[0], _ -> {}))
                 .containsExactly((byte) 3);
         store.rows(0).remove(key(1));
         assertThatIllegalStateException()
-                .isThrownBy(() -> rows.readCached(ALL.from(), ALL.to(), 1, 1, RowReader.Row::value))
+                .isThrownBy(() -> rows.readCached(ALL.from(), ALL.to(), 1, 1, RowReader.Row::value, _ -> {}))
                 .withMessageContaining("outdated row");
     }
 

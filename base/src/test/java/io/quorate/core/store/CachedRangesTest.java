@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -142,6 +143,30 @@ class CachedRangesTest {
         List<Page.Row> found = run(transaction -> even(transaction, 0, KEYS, 1_000));
         assertThat(found).extracting(Page.Row::key).containsExactly(key(102));
         assertThat(fetchCount).isZero();
+    }
+
+    @Test
+    void keysThatAreListedOftenAreListedWithoutTheStoreAndWithLaterWrites() {
+        List<RowKey> heads = IntStream.range(0, 50)
+                .mapToObj(i -> Key.of(new byte[] {(byte) i}).head())
+                .sorted()
+                .toList();
+        for (RowKey head : heads) write(new WriteSet.Change.Put(head, new byte[] {Head.STRING}));
+        apply();
+        var scan = new Scan(Key.headsFrom(0, 0), Key.headsFrom(0, Key.PLACES), 10, new Even());
+        for (int i = 1; i < RangeCache.MISSES_MIN / 2; i++) run(transaction -> transaction.scan(scan));
+        assertThat(rows.ranges().isEmpty()).isTrue();
+        for (int i = 0; i < RangeCache.MISSES_MIN; i++) run(transaction -> transaction.scan(scan));
+
+        fetchCount = 0;
+        Page before = run(transaction -> transaction.scan(scan));
+        RowKey replaced = before.rows().getFirst().key();
+        write(new WriteSet.Change.Put(replaced, new byte[] {Head.STRING, 7}));
+        Page after = run(transaction -> transaction.scan(scan));
+
+        assertThat(fetchCount).isZero();
+        assertThat(after.next()).contains(heads.get(10));
+        assertThat(after.rows().getFirst().value()).containsExactly(Head.STRING, 7);
     }
 
     @Test

@@ -397,6 +397,14 @@ public final class Members {
         return oneOf(near, choice);
     }
 
+    /// The members of a set among which so many are picked to be removed: twice as many and some more, from one random
+    /// place on. As for [#draw], they are neighbours in the order of hashes.
+    public List<Member> toDraw(long random, long wanted) {
+        if (wanted == 0) return List.of();
+        boolean needsAll = few != null || wanted >= (count() - PICKED_FROM) / 2;
+        return needsAll ? all() : members(near(random, (int) Math.min(Integer.MAX_VALUE, 2 * wanted + PICKED_FROM)));
+    }
+
     /// Elements from a random place, continued at the first one behind the last.
     private List<Element> near(long random, int wanted) {
         List<Element> near = rows().range(Places.bytes(random >>> 64 - Places.BITS), end(), wanted);

@@ -12,6 +12,7 @@ import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The elements of a list, by index from 0.
@@ -35,6 +36,9 @@ public final class Sequence {
     private static final int NEIGHBOURS_MAX = 64;
 
     private static final long NEIGHBOUR_BYTES = 8 << 10;
+
+    /// Most elements that are looked up one by one: the row cache may have them, and a seek costs as much as they do.
+    private static final int LOOKED_UP_MAX = 16;
 
     private static final byte[] NO_BYTES = new byte[0];
 
@@ -108,7 +112,13 @@ public final class Sequence {
     public List<byte[]> range(long from, long to) {
         if (from >= to) return List.of();
         if (few != null) return few.list((int) from, (int) to, few::name);
-        return to - from == 1 ? List.of(get(from)) : inRows(from, to, RowReader.Row::value);
+        if (to - from == 1) return List.of(get(from));
+        if (to - from > LOOKED_UP_MAX || transaction.spansPartitions()) return inRows(from, to, RowReader.Row::value);
+        List<byte[]> elements = new ArrayList<>((int) (to - from));
+        for (long index = from; index < to; index++) elements.add(element(index));
+        List<byte[]> values = new ArrayList<>(elements.size());
+        for (byte[] value : transaction.rows(rows().of(elements))) values.add(Objects.requireNonNull(value));
+        return values;
     }
 
     /// For each element of a range, whether it equals a value. No element is copied. Otherwise as [#range].
@@ -252,23 +262,24 @@ public final class Sequence {
         drop(0, from);
     }
 
-    /// Removes a range of elements. If they lie in rows, it must be at one of the two ends.
     private void drop(long from, long to) {
-        if (from >= to) return;
+        // The key of an empty list is deleted, and the rows later with their generation.
+        if (from < to && few == null && to - from == count()) head.change(-count(), -bytes());
+        else take(from, to);
+    }
+
+    /// Removes a range of elements, and returns them. If they lie in rows, it must be at one of the two ends.
+    public List<byte[]> take(long from, long to) {
+        List<byte[]> taken = range(from, to);
+        if (taken.isEmpty()) return taken;
+        for (byte[] value : taken) head.change(-1, -value.length);
         if (few != null) {
-            for (byte[] value : range(from, to)) head.change(-1, -value.length);
             few.remove((int) from, (int) to);
-            return;
+        } else if (count() > 0) {
+            for (long index = from; index < to; index++) rows().remove(element(index));
+            if (from == 0) first += to;
         }
-        if (to - from == count()) {
-            // The key is deleted, and the rows later with their generation.
-            head.change(-count(), -bytes());
-            return;
-        }
-        List<byte[]> dropped = range(from, to);
-        for (long index = from; index < to; index++) rows().remove(element(index));
-        for (byte[] value : dropped) head.change(-1, -value.length);
-        if (from == 0) first += to;
+        return taken;
     }
 
     /// Writes the head if anything has changed; deletes the key if no elements are left.

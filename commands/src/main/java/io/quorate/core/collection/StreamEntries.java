@@ -197,6 +197,9 @@ public final class StreamEntries {
             found.add(StreamEntry.of(at, next.value()));
         }
         if (found.size() == countMax || !at.isBelow(last)) return found;
+        // The range ends at the present last entry, or the cache would take every later one.
+        if (at.isBelow(tail.first()))
+            rows.readAhead(StreamId.higher(at.next(), first).behind(ENTRY), ElementRows.behind(last.behind(ENTRY)));
         List<StreamEntry> others = range(at.next(), StreamId.MAX, countMax - found.size());
         if (found.isEmpty()) return others;
         found.addAll(others);

@@ -18,7 +18,7 @@ public record StreamEntry(StreamId id, List<byte[]> fields, long arrival) {
 
     /// Size of the fields in the entry's row. The arrival does not count, so that a stream has the same nodes in each
     /// table.
-    int bytes() {
+    public int bytes() {
         int bytes = 0;
         for (byte[] field : fields) bytes += (int) ByteSink.sizedBytes(field.length);
         return bytes;

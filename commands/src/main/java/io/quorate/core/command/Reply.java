@@ -282,6 +282,6 @@ public sealed interface Reply {
 
     /// Bulk strings in order, created while they are sent.
     static Reply bulks(List<byte[]> values) {
-        return new Array(new Bulks(values));
+        return new Array(LazyReplies.bulks(values));
     }
 }

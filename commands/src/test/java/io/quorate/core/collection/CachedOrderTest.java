@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,6 +74,8 @@ class CachedOrderTest {
             Bound bound = Bound.after(scored(name, random.nextInt(-50, 650)));
             Bound low = step % 5 == 0 ? Bound.before(Double.NEGATIVE_INFINITY) : Bound.before(step * 7 % 650 - 50);
             Bound high = step % 3 == 0 ? Bound.after(Double.POSITIVE_INFINITY) : bound;
+            boolean isLate = step >= 40;
+            shelf.keepCold(step < 10); // only the pages that are read are cached
             int from = random.nextInt(all.size());
             int to = Math.min(all.size(), from + 1 + random.nextInt(3) * random.nextInt(100));
             boolean wasCached = shelf.run((transaction, head) -> {
@@ -84,6 +87,11 @@ class CachedOrderTest {
                 assertThat(ranking.first(low, high, 1 + to - from)).isEqualTo(model.first(low, high, 1 + to - from));
                 assertThat(ranking.countBelow(high) - ranking.countBelow(low))
                         .isEqualTo(model.countBelow(high) - model.countBelow(low));
+                // A long read would cache all rows before the ranks have.
+                if (isLate)
+                    assertThat(ranking.between(low, high))
+                            .isEqualTo(model.range(
+                                    model.countBelow(low), Math.max(model.countBelow(low), model.countBelow(high))));
                 ranking.save();
                 boolean is = head != null && isCached(transaction, head);
                 if (!isKept) transaction.refuse();
@@ -123,6 +131,41 @@ class CachedOrderTest {
             }));
         }
         assertThat(cachedCounts).containsExactly(-1L, (long) COUNT);
+    }
+
+    @Test
+    void theEntriesInFrontOfAReaderThatIsBehindAreCached() {
+        addEntries(1, 400);
+        addEntries(401, 399);
+        addEntries(800, 1); // the reads find the store warm
+        List<Long> read = new ArrayList<>();
+        while (read.size() < 200) {
+            var last = id(read.size());
+            shelf.run((transaction, head) -> new StreamEntries(transaction, shelf.key(), head).behind(last, 2))
+                    .forEach(entry -> read.add(entry.id().millis() / 1_000));
+        }
+
+        assertThat(read).isEqualTo(LongStream.rangeClosed(1, 200).boxed().toList());
+        assertThat(cachedEntries(200, 500)).isEqualTo(300);
+    }
+
+    private static StreamId id(long second) {
+        return new StreamId(1_000 * second, 0);
+    }
+
+    private void addEntries(long first, int count) {
+        shelf.run((transaction, head) -> {
+            var stream = new StreamEntries(transaction, shelf.key(), head);
+            for (int i = 0; i < count; i++) stream.add(id(first + i), List.of(new byte[1], new byte[1]));
+            stream.save();
+            return true;
+        });
+    }
+
+    private long cachedEntries(long from, long to) {
+        return shelf.run(
+                (transaction, head) -> new ElementRows(transaction, shelf.key(), head == null ? 0 : head.generation())
+                        .cachedCount(StreamEntries.elementOf(id(from)), StreamEntries.elementOf(id(to))));
     }
 
     @Test

@@ -32,6 +32,7 @@ final class Shelf {
     private final Key key = Key.of(new byte[] {'k'});
     private final List<WriteSet> unapplied = new ArrayList<>();
     private long lsn;
+    private boolean isCold;
 
     Shelf() {
         this(RowMemory.rangeBytesMax(COMMAND_BYTES_MAX));
@@ -43,10 +44,15 @@ final class Shelf {
         rows = new Rows(store, 0, memory, Rules.ALL);
     }
 
+    /// Sets whether all transactions find the rows on disk.
+    void keepCold(boolean keeps) {
+        isCold = keeps;
+    }
+
     /// Runs something on the key in a transaction.
     <T> T run(BiFunction<Transaction, @Nullable Head, T> action) {
         lsn++;
-        store.isWarm = lsn % 3 != 0;
+        store.isWarm = !isCold && lsn % 3 != 0;
         var fetched = new Fetched(rows.appliedLsn());
         for (int i = 0; i < FETCHES_MAX; i++) {
             var transaction = new Transaction(rows, fetched, lsn << 16, Rules.ALL);

@@ -86,7 +86,7 @@ record AllKeys(Trial trial, @Nullable OneCell strings) {
             request.answer(ElementCursor.nothing());
             return;
         }
-        List<Reply> found = new ArrayList<>();
+        List<byte[]> found = new ArrayList<>();
         int[] count = {0};
         long[] last = {asked.from()};
         long[] next = {0};
@@ -98,7 +98,7 @@ record AllKeys(Trial trial, @Nullable OneCell strings) {
             }
             count[0]++;
             last[0] = place;
-            if (asked.filter().admits(key, 0, type)) found.add(Reply.bulk(key));
+            if (asked.filter().admits(key, 0, type)) found.add(key);
             return true;
         };
         search(request, CellRow.at(asked.from()), each, () -> request.answer(ElementCursor.reply(next[0], found)));

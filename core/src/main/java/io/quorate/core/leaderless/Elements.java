@@ -334,14 +334,14 @@ record Elements(Trial trial, NamedElements named) {
         });
     }
 
-    private static List<Reply> shown(ElementCursor cursor, int type, List<Element> elements) {
-        List<Reply> shown = new ArrayList<>();
+    private static List<byte[]> shown(ElementCursor cursor, int type, List<Element> elements) {
+        List<byte[]> shown = new ArrayList<>();
         for (Element element : elements) {
             if (!cursor.matches(element.name())) continue;
-            shown.add(Reply.bulk(element.name()));
+            shown.add(element.name());
             if (!cursor.hasValues()) continue;
             boolean hasScore = type == Head.SORTED_SET;
-            shown.add(hasScore ? Reply.bulk(RealText.of(element.scored().score())) : Reply.bulk(element.value()));
+            shown.add(hasScore ? RealText.bytes(element.scored().score()) : element.value());
         }
         return shown;
     }

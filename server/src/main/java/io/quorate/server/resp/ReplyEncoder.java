@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.AbstractList;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Writes the replies of one connection, in order and in pieces.
 ///
@@ -22,13 +22,31 @@ public final class ReplyEncoder {
     public static final int FIRST_PROTOCOL = 2;
     private static final byte[] NO_BYTES = new byte[0];
     private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.ISO_8859_1);
-    private static final int LINE_END = '\r' << Byte.SIZE | '\n';
-    /// Room for the digits of a long with a sign as a bulk string.
-    private static final int HEADER_BYTES_MAX = 28;
 
-    private final Deque<Reply> waiting = new ArrayDeque<>();
-    /// The arrays that are partly written, the innermost first.
-    private final Deque<Iterator<Reply>> open = new ArrayDeque<>();
+    /// @param bytes see [ReplySize]
+    private record Waiting(Reply reply, long bytes) {}
+
+    /// An array that is partly written.
+    private static final class Open {
+        private final List<Reply> elements;
+        private final int count;
+
+        /// The array of which this one is an element.
+        private final @Nullable Open outer;
+
+        private int next;
+
+        Open(List<Reply> elements, int count, @Nullable Open outer) {
+            this.elements = elements;
+            this.count = count;
+            this.outer = outer;
+        }
+    }
+
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
+
+    /// The innermost array that is partly written.
+    private @Nullable Open open;
 
     private int protocol = FIRST_PROTOCOL;
     /// True if the current reply is the last one of the connection.
@@ -45,12 +63,11 @@ public final class ReplyEncoder {
     private int bulkEnd;
     private boolean owesLineEnd;
 
-    private final byte[] header = new byte[HEADER_BYTES_MAX];
-
     /// Adds a reply after the earlier ones.
     public void add(Reply reply) {
-        waiting.add(reply);
-        waitingBytes += ReplySize.of(reply);
+        long bytes = ReplySize.of(reply);
+        waiting.add(new Waiting(reply, bytes));
+        waitingBytes += bytes;
         if (reply instanceof Reply.Shared shared) sharedBytes += othersBytes(shared);
     }
 
@@ -61,7 +78,7 @@ public final class ReplyEncoder {
 
     /// True if all added replies are written.
     public boolean isIdle() {
-        return waiting.isEmpty() && open.isEmpty() && !owesLineEnd && isLast == isClosing;
+        return waiting.isEmpty() && open == null && !owesLineEnd && isLast == isClosing;
     }
 
     /// True if the last reply of the connection is written; nothing is written after it.
@@ -85,98 +102,106 @@ public final class ReplyEncoder {
     }
 
     /// Writes waiting replies until the buffer has grown by about `bytesMax` bytes or none are left.
-    public void write(ByteBuf out, int bytesMax) {
-        int end = out.writerIndex() + bytesMax;
-        while (out.writerIndex() < end && !isClosing) {
+    public void write(ByteBuf buffer, int bytesMax) {
+        var out = new RespWriter(buffer, bytesMax);
+        while (out.room() > 0 && !isClosing) {
             if (owesLineEnd) {
-                writeRest(out, end - out.writerIndex());
-            } else if (!open.isEmpty()) {
-                writeElements(open.peek(), out, end);
+                writeRest(out);
+            } else if (open != null) {
+                writeElements(open, out);
             } else if (isLast) {
                 isClosing = true;
             } else {
                 waitingBytes -= currentBytes;
                 currentBytes = 0;
-                Reply next = waiting.poll();
-                if (next == null) return;
-                if (next instanceof Reply.Bulk value && writeWhole(value, out, end)) {
-                    waitingBytes -= ReplySize.of(value);
-                    continue;
-                }
-                currentBytes = waiting.isEmpty() ? waitingBytes : ReplySize.of(next);
-                if (next instanceof Reply.Shared shared) sharedBytes -= othersBytes(shared);
-                begin(next, out, end);
+                Waiting next = waiting.poll();
+                if (next == null) break;
+                currentBytes = next.bytes();
+                if (next.reply() instanceof Reply.Shared shared) sharedBytes -= othersBytes(shared);
+                if (!writeWhole(next.reply(), out)) begin(next.reply(), out);
             }
         }
+        out.flush();
         if (isIdle()) {
             waitingBytes = 0;
             currentBytes = 0;
         }
     }
 
-    /// Writes elements of the innermost array, up to one that is not a whole bulk string.
-    private void writeElements(Iterator<Reply> elements, ByteBuf out, int end) {
-        while (elements.hasNext()) {
-            Reply next = elements.next();
-            if (next instanceof Reply.Bulk value && writeWhole(value, out, end)) continue;
-            begin(next, out, end);
+    /// Writes elements of the innermost array, up to one that is not written whole.
+    private void writeElements(Open array, RespWriter out) {
+        while (array.next < array.count) {
+            if (out.room() <= 0) return;
+            Reply next = array.elements.get(array.next++);
+            if (writeWhole(next, out)) continue;
+            begin(next, out);
             return;
         }
-        open.pop();
+        open = array.outer;
     }
 
-    private void begin(Reply reply, ByteBuf out, int end) {
+    /// Writes the commonest replies, those that fit.
+    ///
+    /// @return false if nothing is written
+    private boolean writeWhole(Reply reply, RespWriter out) {
+        if (reply instanceof Reply.Bulk value && value.length() <= out.room()) {
+            out.bulk(value.bytes(), value.offset(), value.length());
+        } else if (reply instanceof Reply.Real real && RealText.isInteger(real.value())) {
+            if (isThree()) out.header(',', (long) real.value());
+            else out.bulk((long) real.value());
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private void begin(Reply reply, RespWriter out) {
         switch (reply) {
+            case Reply.Int number -> out.header(':', number.value());
+            case Reply.Array array -> beginElements('*', 1, array.elements(), out);
             case Reply.Simple simple -> writeSimple(simple.text(), out);
             case Reply.Error error -> writeLine('-', error.text(), out);
-            case Reply.Int number -> writeHeader(':', number.value(), out);
-            case Reply.Bulk value -> beginBulk(value, out, end);
-            case Reply.Null _ -> out.writeCharSequence(isThree() ? "_\r\n" : "$-1\r\n", StandardCharsets.US_ASCII);
-            case Reply.NullArray _ -> out.writeCharSequence(isThree() ? "_\r\n" : "*-1\r\n", StandardCharsets.US_ASCII);
-            case Reply.Array array -> beginElements('*', array.elements().size(), array.elements(), out);
-            case Reply.Pairs pairs -> {
-                int count = pairs.elements().size();
-                beginElements(isThree() ? '%' : '*', isThree() ? count / 2 : count, pairs.elements(), out);
+            case Reply.Bulk value -> {
+                out.header('$', value.length());
+                beginBytes(value.bytes(), value.offset(), value.length());
             }
-            case Reply.Couples couples -> {
-                List<Reply> elements = isThree() ? arraysOfTwo(couples.elements()) : couples.elements();
-                beginElements('*', elements.size(), elements, out);
-            }
-            case Reply.ByKey byKey -> {
-                List<Reply> elements = isThree() ? byKey.elements() : arraysOfTwo(byKey.elements());
-                beginElements(isThree() ? '%' : '*', byKey.elements().size() / 2, elements, out);
-            }
-            case Reply.Members members ->
-                beginElements(isThree() ? '~' : '*', members.elements().size(), members.elements(), out);
-            case Reply.Push push ->
-                beginElements(isThree() ? '>' : '*', push.elements().size(), push.elements(), out);
-            case Reply.Shared shared
-            when shared.bytes() > Reply.Shared.ENCODED_BYTES_MAX -> begin(shared.push(), out, end);
-            case Reply.Shared shared -> {
-                out.writeByte(isThree() ? '>' : '*');
-                byte[] bytes = shared.encoded(ReplyEncoder::encode);
-                beginBytes(bytes, 0, bytes.length, out, end);
-            }
-            case Reply.Real(double value) when RealText.isInteger(value) -> writeReal((long) value, out);
             case Reply.Real real -> writeReal(RealText.of(real.value()), out);
+            case Reply.Null _ -> writeNull('$', out);
+            case Reply.NullArray _ -> writeNull('*', out);
+            case Reply.Pairs pairs -> beginElements(isThree() ? '%' : '*', isThree() ? 2 : 1, pairs.elements(), out);
+            case Reply.Couples(List<Reply> flat) -> beginElements('*', 1, isThree() ? arraysOfTwo(flat) : flat, out);
+            case Reply.ByKey byKey -> {
+                if (isThree()) beginElements('%', 2, byKey.elements(), out);
+                else beginElements('*', 1, arraysOfTwo(byKey.elements()), out);
+            }
+            case Reply.Members members -> beginElements(isThree() ? '~' : '*', 1, members.elements(), out);
+            case Reply.Push push -> beginElements(isThree() ? '>' : '*', 1, push.elements(), out);
+            case Reply.Shared shared when shared.bytes() > Reply.Shared.ENCODED_BYTES_MAX -> begin(shared.push(), out);
+            case Reply.Shared shared -> {
+                byte[] bytes = shared.encoded(push -> {
+                    out.flush();
+                    return encode(push);
+                });
+                out.type(isThree() ? '>' : '*');
+                beginBytes(bytes, 0, bytes.length);
+            }
             case Reply.Decimal decimal -> writeReal(decimal.text(), out);
-            case Reply.Bool bool -> writeBool(bool.value(), out);
-            case Reply.Verbatim verbatim -> beginVerbatim(verbatim, out, end);
-            case Reply.Sequence sequence -> open.push(sequence.replies().iterator());
+            case Reply.Bool(boolean value) -> {
+                if (isThree()) out.line('#', value ? "t" : "f");
+                else out.header(':', value ? 1 : 0);
+            }
+            case Reply.Verbatim verbatim -> beginVerbatim(verbatim, out);
+            case Reply.Sequence(List<Reply> replies) -> open = new Open(replies, replies.size(), open);
             case Reply.Switching switching -> {
                 protocol = switching.protocol();
-                begin(switching.reply(), out, end);
+                begin(switching.reply(), out);
             }
             case Reply.Closing closing -> {
                 isLast = true;
-                begin(closing.reply(), out, end);
+                begin(closing.reply(), out);
             }
             case Reply.Continued _, Reply.Blocked _ -> throw new IllegalStateException("the reply is not complete yet");
-            case Reply.Later later -> {
-                Reply completed = later.reply();
-                if (completed == null) throw new IllegalStateException("the reply is not complete yet");
-                begin(completed, out, end);
-            }
+            case Reply.Later later -> begin(later.reply(), out);
         }
     }
 
@@ -194,7 +219,7 @@ public final class ReplyEncoder {
         return new AbstractList<>() {
             @Override
             public Reply get(int index) {
-                return Reply.array(elements.subList(2 * index, 2 * index + 2));
+                return Reply.array(List.of(elements.get(2 * index), elements.get(2 * index + 1)));
             }
 
             @Override
@@ -208,133 +233,62 @@ public final class ReplyEncoder {
         return protocol >= 3;
     }
 
-    private void beginElements(char type, int count, List<Reply> elements, ByteBuf out) {
-        writeHeader(type, count, out);
-        if (!elements.isEmpty()) open.push(elements.iterator());
+    /// @param each number of elements that count as one
+    private void beginElements(char type, int each, List<Reply> elements, RespWriter out) {
+        int count = elements.size();
+        out.header(type, count / each);
+        if (count > 0) open = new Open(elements, count, open);
     }
 
-    /// Writes the commonest reply straight into the buffer's array, without the checks of three calls of the buffer.
-    ///
-    /// @return false if nothing is written, because there is no array or too little room
-    private boolean writeWhole(Reply.Bulk value, ByteBuf out, int end) {
-        int room = Math.min(end - out.writerIndex(), out.writableBytes());
-        if (value.length() > room - HEADER_BYTES_MAX || !out.hasArray()) return false;
-        byte[] array = out.array();
-        int at = out.arrayOffset() + out.writerIndex();
-        for (int i = fillHeader('$', value.length()); i < HEADER_BYTES_MAX; i++) array[at++] = header[i];
-        System.arraycopy(value.bytes(), value.offset(), array, at, value.length());
-        at += value.length();
-        array[at++] = '\r';
-        array[at++] = '\n';
-        out.writerIndex(at - out.arrayOffset());
-        return true;
+    private void beginVerbatim(Reply.Verbatim verbatim, RespWriter out) {
+        String text = isThree() ? verbatim.format() + ":" + verbatim.text() : verbatim.text();
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        out.header(isThree() ? '=' : '$', bytes.length);
+        beginBytes(bytes, 0, bytes.length);
     }
 
-    private void beginBulk(Reply.Bulk value, ByteBuf out, int end) {
-        writeHeader('$', value.length(), out);
-        beginBytes(value.bytes(), value.offset(), value.length(), out, end);
-    }
-
-    private void beginVerbatim(Reply.Verbatim verbatim, ByteBuf out, int end) {
-        byte[] text = verbatim.text().getBytes(StandardCharsets.UTF_8);
-        if (isThree()) {
-            writeHeader('=', text.length + 4L, out);
-            out.writeCharSequence(verbatim.format(), StandardCharsets.US_ASCII);
-            out.writeByte(':');
-        } else {
-            writeHeader('$', text.length, out);
-        }
-        beginBytes(text, 0, text.length, out, end);
-    }
-
-    private void beginBytes(byte[] bytes, int offset, int length, ByteBuf out, int end) {
-        if (length <= end - out.writerIndex()) {
-            out.writeBytes(bytes, offset, length);
-            out.writeShort(LINE_END);
-            return;
-        }
+    private void beginBytes(byte[] bytes, int offset, int length) {
         bulk = bytes;
         bulkPosition = offset;
         bulkEnd = offset + length;
         owesLineEnd = true;
     }
 
-    private void writeRest(ByteBuf out, int room) {
-        int count = Math.min(room, bulkEnd - bulkPosition);
-        out.writeBytes(bulk, bulkPosition, count);
+    private void writeRest(RespWriter out) {
+        int count = Math.min(out.room(), bulkEnd - bulkPosition);
+        out.bytes(bulk, bulkPosition, count);
         bulkPosition += count;
         if (bulkPosition < bulkEnd) return;
-        out.writeShort(LINE_END);
+        out.lineEnd();
         owesLineEnd = false;
         bulk = NO_BYTES;
     }
 
-    private void writeSimple(String text, ByteBuf out) {
-        if (text.equals("OK")) out.writeBytes(OK);
+    private static void writeSimple(String text, RespWriter out) {
+        if (text.equals("OK")) out.bytes(OK, 0, OK.length);
         else writeLine('+', text, out);
     }
 
     /// Writes a line. Line breaks in the text would end the reply early, so they become spaces, as in Redis.
-    private static void writeLine(char type, String text, ByteBuf out) {
-        out.writeByte(type);
-        out.writeBytes(text.replace('\r', ' ').replace('\n', ' ').getBytes(StandardCharsets.UTF_8));
-        out.writeShort(LINE_END);
+    private static void writeLine(char type, String text, RespWriter out) {
+        out.line(type, text.replace('\r', ' ').replace('\n', ' '));
     }
 
-    private void writeReal(long number, ByteBuf out) {
-        int at = fillHeader(',', number);
-        if (!isThree()) {
-            int length = HEADER_BYTES_MAX - Short.BYTES - ++at;
-            at = fillHeader('$', length, at);
-        }
-        out.writeBytes(header, at, HEADER_BYTES_MAX - at);
+    /// @param type that of the missing value, in version 2
+    private void writeNull(char type, RespWriter out) {
+        if (isThree()) out.line('_', "");
+        else out.header(type, -1);
     }
 
-    private void writeReal(String text, ByteBuf out) {
-        if (isThree()) {
-            writeLine(',', text, out);
-        } else {
-            writeHeader('$', text.length(), out);
-            out.writeCharSequence(text, StandardCharsets.US_ASCII);
-            out.writeShort(LINE_END);
-        }
-    }
-
-    private void writeBool(boolean value, ByteBuf out) {
-        if (isThree()) out.writeCharSequence(value ? "#t\r\n" : "#f\r\n", StandardCharsets.US_ASCII);
-        else writeHeader(':', value ? 1 : 0, out);
-    }
-
-    private void writeHeader(char type, long number, ByteBuf out) {
-        int at = fillHeader(type, number);
-        out.writeBytes(header, at, HEADER_BYTES_MAX - at);
-    }
-
-    /// Puts a line at the end of [#header], and returns its start.
-    private int fillHeader(char type, long number) {
-        return fillHeader(type, number, HEADER_BYTES_MAX);
-    }
-
-    /// As above, in front of an index.
-    private int fillHeader(char type, long number, int end) {
-        int at = end;
-        header[--at] = '\n';
-        header[--at] = '\r';
-        // Counts below zero, because the smallest long has no positive counterpart.
-        long rest = number < 0 ? number : -number;
-        do {
-            header[--at] = (byte) ('0' - rest % 10);
-            rest /= 10;
-        } while (rest != 0);
-        if (number < 0) header[--at] = '-';
-        header[--at] = (byte) type;
-        return at;
+    private void writeReal(String text, RespWriter out) {
+        if (isThree()) writeLine(',', text, out);
+        else out.bulk(text.getBytes(StandardCharsets.US_ASCII), 0, text.length());
     }
 
     /// Drops all replies that are not written yet, because the connection is closed.
     public void drop() {
         waiting.clear();
-        open.clear();
+        open = null;
         bulk = NO_BYTES;
         owesLineEnd = false;
         waitingBytes = 0;

@@ -115,6 +115,22 @@ class ReplyEncoderTest {
     }
 
     @Test
+    void longAndShortPartsKeepTheirOrderAroundASharedPush() {
+        var encoder = new ReplyEncoder();
+        var expected = new StringBuilder();
+        for (int length = 0; length < 20_000; length += 1 + length / 3) {
+            String value = Character.toString('a' + length % 26).repeat(length);
+            long number = Long.MIN_VALUE >> length % Long.SIZE;
+            encoder.add(Reply.array(List.of(Reply.bulk(value), Reply.integer(number), new Reply.Real(-length - 1))));
+            encoder.add(new Reply.Shared(new Reply.Push(List.of(Reply.bulk("news"))), 2));
+            String score = Integer.toString(-length - 1);
+            expected.append("*3|$" + length + "|" + value + "|:" + number + "|$" + score.length() + "|" + score + "|");
+            expected.append("*1|$4|news|");
+        }
+        assertThat(drain(encoder, 1 << 20)).isEqualTo(expected.toString());
+    }
+
+    @Test
     void millionsOfElementsBecomeBytesOnlyAsThereIsRoom() {
         int[] made = {0};
         var elements = new AbstractList<Reply>() {

@@ -34,7 +34,7 @@ public record Combining(
     /// Memory of a listed member beside its bytes.
     private static final int MEMBER_BYTES = 24;
 
-    /// Least number of members that a count with a limit reads at once.
+    /// Least number of members that a count with a limit reads at once from other partitions.
     private static final int COUNTED_MIN = 64;
 
     /// Replies with the number of members.
@@ -119,7 +119,8 @@ public record Combining(
             // Pieces forget what they have read, but not what they have found.
             if (countMax < Integer.MAX_VALUE) transaction.requireReadable(found.bytes());
             // The portions of a count with a limit grow, so that it reads little and needs few of them.
-            int asked = (int) Math.min(countMax, Math.max(Math.max(end.countMax, COUNTED_MIN), 3 * askedCount));
+            long least = Math.max(end.countMax, transaction.spansPartitions() ? COUNTED_MIN : 1);
+            int asked = (int) Math.min(countMax, Math.max(least, 3 * askedCount));
             Walk.Portion<E> portion = walk.next(transaction, asked);
             Found<E> more = end.add(found, portion.elements());
             Walk<E> rest = portion.rest();

@@ -93,11 +93,11 @@ public final class ElementCursor {
         cursor.readOptions(execution, type);
         var members = new Members(execution.transaction(), key, type, head);
         Members.Portion portion = members.from(cursor.place, cursor.count);
-        List<Reply> found = new ArrayList<>();
+        List<byte[]> found = new ArrayList<>(2 * portion.members().size());
         for (Members.Member member : portion.members()) {
             if (!cursor.matches(member.name())) continue;
-            found.add(Reply.bulk(member.name()));
-            if (cursor.hasValues) found.add(Reply.bulk(member.value()));
+            found.add(member.name());
+            if (cursor.hasValues) found.add(member.value());
         }
         return reply(portion.next(), found);
     }
@@ -105,7 +105,7 @@ public final class ElementCursor {
     /// The reply with the elements that were found.
     ///
     /// @param next the next cursor; 0 at the end
-    public static Reply reply(long next, List<Reply> found) {
-        return Reply.array(List.of(Reply.bulk(Numbers.bytes(next)), Reply.array(found)));
+    public static Reply reply(long next, List<byte[]> found) {
+        return Reply.array(List.of(Reply.bulk(Numbers.bytes(next)), Reply.bulks(found)));
     }
 }

@@ -28,7 +28,11 @@ public final class PickedMembers {
             List<Members.Member> few = fewOf(execution, members, (int) count);
             if (few.size() == count) return few;
         }
-        List<Members.Member> all = members.all();
+        return among(execution, members.all(), count);
+    }
+
+    /// So many distinct ones of some members; all of them if there are no more.
+    public static List<Members.Member> among(Execution execution, List<Members.Member> all, long count) {
         if (count >= all.size()) return all;
         List<Members.Member> picked = new ArrayList<>();
         for (int index : RandomPicks.distinct(execution, count, all.size())) picked.add(all.get(index));

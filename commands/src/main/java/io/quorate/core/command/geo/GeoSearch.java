@@ -264,10 +264,7 @@ final class GeoSearch {
     private List<Found> search(Ranking members, GeoShape shape) {
         List<Found> found = new ArrayList<>();
         for (GeoCell cell : shape.cells()) {
-            long from = members.countBelow(Bound.before(cell.firstScore()));
-            long to = members.countBelow(Bound.before(cell.endScore()));
-            if (from >= to) continue;
-            for (Scored scored : members.range(from, to)) {
+            for (Scored scored : members.between(Bound.before(cell.firstScore()), Bound.before(cell.endScore()))) {
                 if (isAny && found.size() >= count) return found;
                 double metres = shape.metresTo(GeoCell.point(scored.score()));
                 if (metres != GeoShape.OUTSIDE) found.add(new Found(scored, metres));

@@ -12,13 +12,13 @@ import static io.quorate.core.command.KeyRange.Use.RW;
 import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
 import io.quorate.core.collection.Members;
-import io.quorate.core.command.Bulks;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.ElementNames;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.LazyReplies;
 import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Numbers;
@@ -320,7 +320,7 @@ public final class Hashes {
             both.add(member.name());
             both.add(member.value());
         }
-        return new Bulks(both);
+        return LazyReplies.bulks(both);
     }
 
     private static Reply random(Execution execution) {

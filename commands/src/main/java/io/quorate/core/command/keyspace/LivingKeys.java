@@ -1,12 +1,12 @@
 package io.quorate.core.command.keyspace;
 
+import io.quorate.core.command.LazyReplies;
 import io.quorate.core.command.Reply;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Transaction;
-import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -58,17 +58,10 @@ final class LivingKeys {
 
     /// The keys of head rows as bulk strings, created while they are sent.
     static Reply reply(List<Page.Row> rows) {
-        return Reply.array(new AbstractList<>() {
-            @Override
-            public Reply get(int index) {
-                return key(rows.get(index).key());
-            }
-
-            @Override
-            public int size() {
-                return rows.size();
-            }
-        });
+        long bytes = 0;
+        for (Page.Row row : rows) bytes += row.key().bytes().length - Key.HEAD_PREFIX;
+        return Reply.array(
+                new LazyReplies(rows.size(), bytes, index -> key(rows.get(index).key())));
     }
 
     /// The key of a head row.

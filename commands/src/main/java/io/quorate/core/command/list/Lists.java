@@ -30,9 +30,7 @@ import io.quorate.core.command.element.CountedKeys;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyEvents;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 
 /// Lists: elements in order, added and removed at both ends. Searches by value are in [ListSearch].
@@ -215,11 +213,9 @@ public final class Lists {
     static List<byte[]> take(Sequence sequence, boolean isFront, long count) {
         long size = sequence.count();
         long taken = Math.min(count, size);
-        if (taken == 0) return List.of();
-        List<byte[]> popped = new ArrayList<>(isFront ? sequence.range(0, taken) : sequence.range(size - taken, size));
-        if (!isFront) Collections.reverse(popped);
-        sequence.trim(isFront ? taken : 0, isFront ? size : size - taken);
-        return popped;
+        return isFront
+                ? sequence.take(0, taken)
+                : sequence.take(size - taken, size).reversed();
     }
 
     /// Removes elements from the first list that is not empty.

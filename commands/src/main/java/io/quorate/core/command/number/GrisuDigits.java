@@ -55,11 +55,15 @@ final class GrisuDigits {
         }
     }
 
+    /// A number times ten to the power of `exponent`.
+    ///
+    /// @param number may end in zeros
+    record Digits(long number, int exponent) {}
+
     private GrisuDigits() {}
 
     /// @param value positive and finite
-    /// @return the digits as the unscaled value, which may end in zeros
-    static BigDecimal of(double value) {
+    static Digits of(double value) {
         long raw = Double.doubleToRawLongBits(value);
         int biased = (int) (raw >>> FRACTION_BITS);
         long bits = biased == 0 ? raw : raw & (HIDDEN_BIT - 1) | HIDDEN_BIT;
@@ -74,8 +78,7 @@ final class GrisuDigits {
         // Each product may be wrong by one, so the interval is narrowed by one at both ends.
         long upper = power.times(middle + halfGap) - 1;
         long width = upper - (power.times(lowest) + 1);
-        return within(upper, width, upper - power.times(middle), point(exponent, power))
-                .scaleByPowerOfTen(-power.decimal());
+        return within(upper, width, upper - power.times(middle), point(exponent, power), -power.decimal());
     }
 
     private static int point(int exponent, Power power) {
@@ -94,7 +97,8 @@ final class GrisuDigits {
     ///
     /// @param distance from the value up to `upper`
     /// @param point number of bits behind the point, in all three numbers
-    private static BigDecimal within(long upper, long width, long distance, int point) {
+    /// @param exponent the decimal exponent of the three numbers
+    private static Digits within(long upper, long width, long distance, int point, int exponent) {
         long one = 1L << point;
         long digits = upper >>> point;
         long rest = upper & (one - 1);
@@ -102,7 +106,7 @@ final class GrisuDigits {
         for (long unit = 1_000_000_000; unit > 0; unit /= 10, scale++) {
             long left = (digits % unit << point) + rest;
             if (!isBelow(width, left)) {
-                return BigDecimal.valueOf(nearest(digits / unit, left, unit << point, width, distance), scale);
+                return new Digits(nearest(digits / unit, left, unit << point, width, distance), exponent - scale);
             }
         }
         for (; ; scale++) {
@@ -111,7 +115,7 @@ final class GrisuDigits {
             distance *= 10;
             digits = digits * 10 + (rest >>> point);
             rest &= one - 1;
-            if (isBelow(rest, width)) return BigDecimal.valueOf(nearest(digits, rest, one, width, distance), scale);
+            if (isBelow(rest, width)) return new Digits(nearest(digits, rest, one, width, distance), exponent - scale);
         }
     }
 

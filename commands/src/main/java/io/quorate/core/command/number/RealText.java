@@ -1,6 +1,6 @@
 package io.quorate.core.command.number;
 
-import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 
 /// Formats a double as Redis 7.2 and newer do.
 ///
@@ -19,15 +19,20 @@ public final class RealText {
         return Math.abs(value) <= INTEGER_MAX && Double.compare(value, (double) (long) value) == 0;
     }
 
+    public static byte[] bytes(double value) {
+        return of(value).getBytes(StandardCharsets.US_ASCII);
+    }
+
     public static String of(double value) {
         if (Double.isNaN(value)) return "nan";
         if (Double.isInfinite(value)) return value > 0 ? "inf" : "-inf";
         if (value == 0) return 1 / value < 0 ? "-0" : "0";
         if (isInteger(value)) return Long.toString((long) value);
-        BigDecimal exact = GrisuDigits.of(Math.abs(value));
-        String digits = exact.unscaledValue().toString();
-        String sign = value < 0 ? "-" : "";
-        return sign + (isPlain(digits.length(), -exact.scale()) ? exact.toPlainString() : scientific(digits, exact));
+        GrisuDigits.Digits exact = GrisuDigits.of(Math.abs(value));
+        String digits = Long.toString(exact.number());
+        int exponent = exact.exponent();
+        String text = isPlain(digits.length(), exponent) ? plain(digits, exponent) : scientific(digits, exponent);
+        return value < 0 ? "-" + text : text;
     }
 
     /// True if `digits` digits times ten to the power of `exponent` are written in plain notation.
@@ -37,9 +42,17 @@ public final class RealText {
         return exponent > -ZEROS_MAX || magnitude < 4;
     }
 
-    private static String scientific(String digits, BigDecimal exact) {
-        int magnitude = digits.length() - 1 - exact.scale();
-        String fraction = digits.length() > 1 ? "." + digits.substring(1) : "";
-        return digits.charAt(0) + fraction + "e" + (magnitude < 0 ? "-" : "+") + Math.abs(magnitude);
+    private static String plain(String digits, int exponent) {
+        if (exponent >= 0) return digits + "0".repeat(exponent);
+        int point = digits.length() + exponent;
+        return point > 0
+                ? digits.substring(0, point) + "." + digits.substring(point)
+                : "0." + "0".repeat(-point) + digits;
+    }
+
+    private static String scientific(String digits, int exponent) {
+        int magnitude = digits.length() - 1 + exponent;
+        String point = digits.length() > 1 ? "." : "";
+        return digits.charAt(0) + point + digits.substring(1) + (magnitude < 0 ? "e" : "e+") + magnitude;
     }
 }

@@ -17,6 +17,7 @@ import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.LazyReplies;
 import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Reply;
@@ -28,7 +29,6 @@ import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// Unions, intersections and differences of sets.
 public final class SetAlgebra {
@@ -89,17 +89,17 @@ public final class SetAlgebra {
                 .list(
                         selection,
                         member -> member.length,
-                        members -> new Reply.Members(
-                                inOrder(operation, members).map(Reply::bulk).toList()));
+                        members -> new Reply.Members(LazyReplies.bulks(inOrder(operation, members))));
     }
 
     /// A union of a few integers is sorted, as in Redis. Other results have the order of the set that is walked
     /// through.
-    private static Stream<byte[]> inOrder(Operation operation, List<byte[]> members) {
+    private static List<byte[]> inOrder(Operation operation, List<byte[]> members) {
         boolean isByValue = operation == Operation.UNION
                 && members.size() <= IntegerOrder.COUNT_MAX
                 && members.stream().allMatch(Sets::isInteger);
-        return isByValue ? members.stream().sorted(IntegerOrder::compare) : members.stream();
+        if (isByValue) members.sort(IntegerOrder::compare);
+        return members;
     }
 
     private static Command storing(CommandLimits limits, String name, Operation operation) {

@@ -14,13 +14,13 @@ import io.quorate.core.collection.Members;
 import io.quorate.core.collection.Shape;
 import io.quorate.core.collection.Traits;
 import io.quorate.core.command.Announcer;
-import io.quorate.core.command.Bulks;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.ElementNames;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.LazyReplies;
 import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Numbers;
@@ -254,11 +254,11 @@ public final class Sets {
         }
         long count = Numbers.positive(execution, 2);
         Members members = toWrite(execution, execution.key(1));
-        List<Members.Member> picked = List.copyOf(PickedMembers.of(execution, members, count));
+        List<Members.Member> picked = PickedMembers.among(execution, members.toDraw(execution.random(), count), count);
         if (picked.size() == members.count()) {
             if (!picked.isEmpty()) execution.transaction().remove(execution.key(1));
         } else {
-            for (Members.Member member : picked) members.remove(member.name());
+            members.removeAll(names(picked));
             members.save();
         }
         return reply(picked);
@@ -299,7 +299,7 @@ public final class Sets {
     }
 
     private static Reply reply(List<Members.Member> members) {
-        return new Reply.Members(new Bulks(names(members)));
+        return new Reply.Members(LazyReplies.bulks(names(members)));
     }
 
     private static void announceMove(Announcer run) {

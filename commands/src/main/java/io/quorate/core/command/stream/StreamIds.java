@@ -3,9 +3,11 @@ package io.quorate.core.command.stream;
 import io.quorate.core.collection.StreamEntry;
 import io.quorate.core.collection.StreamId;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.LazyReplies;
 import io.quorate.core.command.Numbers;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
+import io.quorate.core.command.ReplySize;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -104,8 +106,9 @@ final class StreamIds {
     }
 
     static Reply entries(List<StreamEntry> entries) {
-        List<Reply> replies = new ArrayList<>(entries.size());
-        for (StreamEntry entry : entries) replies.add(reply(entry));
-        return Reply.array(replies);
+        long bytes = 0;
+        for (StreamEntry entry : entries)
+            bytes += entry.bytes() + (2L + entry.fields().size()) * ReplySize.OVERHEAD_BYTES;
+        return Reply.array(new LazyReplies(entries.size(), bytes, index -> reply(entries.get(index))));
     }
 }

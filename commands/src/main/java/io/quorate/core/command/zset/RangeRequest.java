@@ -12,9 +12,6 @@ import java.util.List;
 
 /// A range of a sorted set with its options, as a command asks for it.
 public final class RangeRequest {
-    /// Most members up to the end of a `LIMIT` that are read from a bound on. Ranks cost about as many rows.
-    private static final int SOUGHT_MAX = 512;
-
     private final Execution execution;
     /// Index of the key; the bounds follow.
     private final int place;
@@ -110,11 +107,15 @@ public final class RangeRequest {
     Reply reply() {
         ScoreRange.Unresolved bounds = bounds();
         Ranked ranked = SortedSets.read(execution, place);
-        long wanted = isReversed ? 0 : wantedOfLimit();
-        if (wanted == 0 || wanted > SOUGHT_MAX || !(bounds instanceof ScoreRange.Between(Bound first, Bound last)))
-            return reply(ranked, limited(bounds.in(ranked)));
-        List<Scored> members = ranked.first(first, last, (int) wanted);
-        return SortedSets.reply(members.subList((int) Math.min(offset, members.size()), members.size()), withScores);
+        if (bounds instanceof ScoreRange.Between(Bound first, Bound last)) {
+            if (!isLimited) return reply(ranked.between(first, last));
+            long wanted = wantedOfLimit();
+            if (!isReversed && 0 < wanted && wanted <= Ranked.SOUGHT_MAX) {
+                List<Scored> members = ranked.first(first, last, (int) wanted);
+                return reply(members.subList((int) Math.min(offset, members.size()), members.size()));
+            }
+        }
+        return reply(ranked, limited(bounds.in(ranked)));
     }
 
     ScoreRange range() {
@@ -170,7 +171,10 @@ public final class RangeRequest {
     }
 
     private Reply reply(Ranked ranked, ScoreRange range) {
-        List<Scored> members = ranked.range(range.from(), range.to());
+        return reply(ranked.range(range.from(), range.to()));
+    }
+
+    private Reply reply(List<Scored> members) {
         return SortedSets.reply(isReversed ? members.reversed() : members, withScores);
     }
 }

@@ -7,6 +7,7 @@ import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.number.Scores;
 import java.util.Arrays;
+import java.util.List;
 
 /// A range of a sorted set. Clients ask for it by rank, score or name; all three are converted to ranks.
 ///
@@ -104,7 +105,8 @@ record ScoreRange(long from, long to) {
         byte[] name = Arrays.copyOfRange(bound, 1, bound.length);
         boolean isBehind = isLower == (bound[0] == '(');
         double score = at(0, ranking).score();
-        if (score != at(count - 1, ranking).score()) return rankOf(name, isBehind, count, ranking);
+        List<Scored> higher = ranking.first(Bound.after(score), Bound.after(Double.POSITIVE_INFINITY), 1);
+        if (!higher.isEmpty()) return rankOf(name, isBehind, count, ranking);
         var member = new Scored(name, score);
         return ranking.countBelow(isBehind ? Bound.after(member) : Bound.before(member));
     }

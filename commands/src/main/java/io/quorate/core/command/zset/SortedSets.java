@@ -21,6 +21,7 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.KeyRange;
+import io.quorate.core.command.LazyReplies;
 import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Leaderless.Way;
 import io.quorate.core.command.Numbers;
@@ -357,11 +358,11 @@ public final class SortedSets {
         if (head == null) return ElementCursor.nothing();
         cursor.readOptions(execution, Head.SORTED_SET);
         Ranking.Portion portion = new Ranking(execution.transaction(), key, head).from(cursor.place(), cursor.count());
-        List<Reply> found = new ArrayList<>();
+        List<byte[]> found = new ArrayList<>();
         for (Scored scored : portion.members()) {
             if (!cursor.matches(scored.member())) continue;
-            found.add(Reply.bulk(scored.member()));
-            found.add(Reply.bulk(RealText.of(scored.score()))); // a bulk string, also in RESP3
+            found.add(scored.member());
+            found.add(RealText.bytes(scored.score())); // a bulk string, also in RESP3
         }
         return ElementCursor.reply(portion.next(), found);
     }
@@ -372,12 +373,13 @@ public final class SortedSets {
     }
 
     private static List<Reply> flat(List<Scored> members, boolean withScores) {
-        List<Reply> flat = new ArrayList<>(2 * members.size());
-        for (Scored scored : members) {
-            flat.add(Reply.bulk(scored.member()));
-            if (withScores) flat.add(new Reply.Real(scored.score()));
-        }
-        return flat;
+        long bytes = 0;
+        for (Scored scored : members) bytes += scored.member().length;
+        int shift = withScores ? 1 : 0;
+        return new LazyReplies(members.size() << shift, bytes, index -> {
+            Scored scored = members.get(index >> shift);
+            return (index & shift) == 0 ? Reply.bulk(scored.member()) : new Reply.Real(scored.score());
+        });
     }
 
     // ---- Keyspace events ----
