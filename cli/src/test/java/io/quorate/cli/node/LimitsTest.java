@@ -291,10 +291,10 @@ class LimitsTest {
             isRefused(nodes, "EXECABORT", transaction(tooMany, _ -> new String[] {"SET", "feed:k", value}));
         });
         bounds.put("a reply under ONCE", nodes -> {
-            nodes.call("SET", "feed:k", "v".repeat(8 * MIB - 100));
-            works(nodes, 1, wrapped(1, "GETSET", "feed:k", "v"));
-            nodes.call("SET", "feed:k", "v".repeat(8 * MIB + 1));
-            isRefused(nodes, "8 MiB", wrapped(1, "GETSET", "feed:k", "v"));
+            for (int i = 0; i < 2; i++) nodes.call("RPUSH", "feed:list", "v".repeat(4 * MIB - 1_000));
+            works(nodes, 1, wrapped(1, "LPOP", "feed:list", "2"));
+            for (int i = 0; i < 2; i++) nodes.call("RPUSH", "feed:list", "v".repeat(4 * MIB + 1));
+            isRefused(nodes, "8 MiB", wrapped(1, "LPOP", "feed:list", "2"));
         });
         bounds.put("names", nodes -> {
             int huge = nodes.setting("proto-max-bulk-len");

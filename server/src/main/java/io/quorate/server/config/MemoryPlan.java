@@ -40,9 +40,13 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
     /// Maximum size of the rows that one command may write, with enough memory: twice the largest value.
     private static final long WRITE_BYTES_MAX = 128 * MIB;
 
-    /// The part of the heap for one write in a cluster. Its leader holds about eight copies of it, and meanwhile
-    /// forwards a write of its own clients, and receives the writes of other nodes.
-    private static final int CLUSTER_WRITE_SHARE = 20;
+    /// The part of the heap for one write in a cluster. Up to 20 copies of such writes meet at a leader: in the
+    /// requests of each node, in its own forwarded ones, in kept entries, and on their way to each follower, to
+    /// the log and to the store.
+    private static final int CLUSTER_WRITE_SHARE = 25;
+
+    /// The heap that a member of a cluster takes at rest, and that writes therefore lack.
+    private static final long CLUSTER_RESTING_BYTES = 20 * MIB;
 
     /// Most arguments of a request with enough memory, and the heap for each: a key becomes a dozen objects.
     private static final long ARGUMENTS_MAX = 1 << 20;
@@ -107,7 +111,7 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
         }
         long largest = fitted.get(Keys.PROTO_MAX_BULK_LEN);
         if (!given.has(Keys.PROTO_MAX_BULK_LEN) && isInCluster(given)) {
-            largest = Math.clamp(heapBytes / CLUSTER_WRITE_SHARE / MIB * MIB, MIB, largest);
+            largest = Math.clamp(clusterWriteShare() / MIB * MIB, MIB, largest);
             fitted = fitted.with(Keys.PROTO_MAX_BULK_LEN, largest);
         }
         if (!given.has(Keys.REQUEST_BYTES_MAX)) {
@@ -291,7 +295,11 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
 
     /// As [#writeBytesMax()], in a cluster. The largest value always fits, with its key.
     public long clusterWriteBytesMax(long valueBytesMax) {
-        return Math.min(writeBytesMax(), Math.max(heapBytes / CLUSTER_WRITE_SHARE, valueBytesMax + MIB));
+        return Math.min(writeBytesMax(), Math.max(clusterWriteShare(), valueBytesMax + MIB));
+    }
+
+    private long clusterWriteShare() {
+        return (heapBytes - CLUSTER_RESTING_BYTES) / CLUSTER_WRITE_SHARE;
     }
 
     /// Maximum size of the published messages on their way to other shards and nodes.

@@ -63,10 +63,19 @@ class MemoryPlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"512, 10", "1024, 20", "2048, 40", "4096, 64"})
+    @CsvSource({"512, 7", "1024, 15", "2048, 31", "4096, 64"})
     void aNodeThatJoinsOthersTakesShorterValues(long memoryMib, long largestMib) {
         Configuration fitted = of(memoryMib).fit(Sources.set(Configuration.defaults(), "join=127.0.0.1"));
         assertThat(fitted.get(Keys.PROTO_MAX_BULK_LEN)).isEqualTo(largestMib * MIB);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {512, 768, 1024, 2048, 4096})
+    void twentyCopiesOfTheLargestWriteFitBesideWhatAMemberNeedsAnyway(long memoryMib) {
+        MemoryPlan plan = of(memoryMib);
+        long largest = plan.fit(Sources.set(Configuration.defaults(), "join=127.0.0.1"))
+                .get(Keys.PROTO_MAX_BULK_LEN);
+        assertThat(20 * plan.clusterWriteBytesMax(largest) + 30 * MIB).isLessThan(plan.heapBytes());
     }
 
     @Test
