@@ -1,7 +1,9 @@
 package io.quorate.core.command;
 
 import java.util.AbstractList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.function.IntFunction;
 
 /// Elements of a reply that are created while they are sent, and whose size is known without them.
@@ -28,6 +30,25 @@ public final class LazyReplies extends AbstractList<Reply> implements Reply.Weig
     @Override
     public Reply get(int index) {
         return elements.apply(index);
+    }
+
+    /// Spares each element the checks and calls of the inherited iterator.
+    @Override
+    public Iterator<Reply> iterator() {
+        return new Iterator<>() {
+            private int next;
+
+            @Override
+            public boolean hasNext() {
+                return next < count;
+            }
+
+            @Override
+            public Reply next() {
+                if (next == count) throw new NoSuchElementException();
+                return elements.apply(next++);
+            }
+        };
     }
 
     @Override

@@ -49,7 +49,7 @@ public final class ReplySize {
             return sum / SAMPLES * elements.size();
         }
         long bytes = OVERHEAD_BYTES;
-        for (int i = 0, count = elements.size(); i < count; i++) bytes += of(elements.get(i));
+        for (Reply element : elements) bytes += of(element);
         return bytes;
     }
 }

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.AbstractList;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,22 +27,10 @@ public final class ReplyEncoder {
     /// @param bytes see [ReplySize]
     private record Waiting(Reply reply, long bytes) {}
 
-    /// An array that is partly written.
-    private static final class Open {
-        private final List<Reply> elements;
-        private final int count;
-
-        /// The array of which this one is an element.
-        private final @Nullable Open outer;
-
-        private int next;
-
-        Open(List<Reply> elements, int count, @Nullable Open outer) {
-            this.elements = elements;
-            this.count = count;
-            this.outer = outer;
-        }
-    }
+    /// An array that is partly written. Its list may be slow to find an index, as that of `KEYS` is.
+    ///
+    /// @param outer the array of which this one is an element
+    private record Open(Iterator<Reply> rest, @Nullable Open outer) {}
 
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
@@ -130,14 +119,14 @@ public final class ReplyEncoder {
 
     /// Writes elements of the innermost array, up to one that is not written whole.
     private void writeElements(Open array, RespWriter out) {
-        while (array.next < array.count) {
+        while (array.rest().hasNext()) {
             if (out.room() <= 0) return;
-            Reply next = array.elements.get(array.next++);
+            Reply next = array.rest().next();
             if (writeWhole(next, out)) continue;
             begin(next, out);
             return;
         }
-        open = array.outer;
+        open = array.outer();
     }
 
     /// Writes the commonest replies, those that fit.
@@ -191,7 +180,7 @@ public final class ReplyEncoder {
                 else out.header(':', value ? 1 : 0);
             }
             case Reply.Verbatim verbatim -> beginVerbatim(verbatim, out);
-            case Reply.Sequence(List<Reply> replies) -> open = new Open(replies, replies.size(), open);
+            case Reply.Sequence(List<Reply> replies) -> open = new Open(replies.iterator(), open);
             case Reply.Switching switching -> {
                 protocol = switching.protocol();
                 begin(switching.reply(), out);
@@ -237,7 +226,7 @@ public final class ReplyEncoder {
     private void beginElements(char type, int each, List<Reply> elements, RespWriter out) {
         int count = elements.size();
         out.header(type, count / each);
-        if (count > 0) open = new Open(elements, count, open);
+        if (count > 0) open = new Open(elements.iterator(), open);
     }
 
     private void beginVerbatim(Reply.Verbatim verbatim, RespWriter out) {

@@ -7,7 +7,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorate.core.command.Reply;
 import java.util.AbstractList;
+import java.util.AbstractSequentialList;
+import java.util.Collections;
 import java.util.List;
+import java.util.ListIterator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,6 +131,28 @@ class ReplyEncoderTest {
             expected.append("*1|$4|news|");
         }
         assertThat(drain(encoder, 1 << 20)).isEqualTo(expected.toString());
+    }
+
+    @Test
+    void aListIsWalkedOnceAndNotAskedForEachIndex() {
+        List<Reply> all = Collections.nCopies(1_000, Reply.ONE);
+        int[] walks = {0};
+        var elements = new AbstractSequentialList<Reply>() {
+            @Override
+            public ListIterator<Reply> listIterator(int index) {
+                walks[0]++;
+                return all.listIterator(index);
+            }
+
+            @Override
+            public int size() {
+                return all.size();
+            }
+        };
+        var encoder = new ReplyEncoder();
+        encoder.add(Reply.array(elements));
+        assertThat(drain(encoder, 100)).isEqualTo("*1000|" + ":1|".repeat(1_000));
+        assertThat(walks[0]).as("one walk weighs the list, and one writes it").isEqualTo(2);
     }
 
     @Test
