@@ -118,7 +118,8 @@ class FanOutTest {
             allGet(nodes, 120, 4_000_000, "LRANGE", "list", "0", "-1");
         });
         trials.put("HGETALL and DUMP", nodes -> {
-            nodes.call(words("HSET hash", 40_000, i -> List.of("f" + i, i + "v".repeat(60))));
+            for (String half : List.of("f", "g"))
+                nodes.call(words("HSET hash", 20_000, i -> List.of(half + i, i + "v".repeat(60))));
             allGet(nodes, 60, 2_400_000, "HGETALL", "hash");
             allGet(nodes, 60, 1_000_000, "DUMP", "hash");
         });
