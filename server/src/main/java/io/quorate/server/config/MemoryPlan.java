@@ -53,6 +53,9 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
 
     private static final long ARGUMENT_HEAP_BYTES = 768;
 
+    /// The size of a short argument in a request, with its overhead. The most arguments fit if they are short.
+    private static final long SHORT_ARGUMENT_BYTES = 48;
+
     /// Most memory of one shard's scripts, with enough memory.
     private static final long SCRIPT_BYTES_MAX = 256 * MIB;
 
@@ -115,7 +118,8 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
             fitted = fitted.with(Keys.PROTO_MAX_BULK_LEN, largest);
         }
         if (!given.has(Keys.REQUEST_BYTES_MAX)) {
-            fitted = fitted.with(Keys.REQUEST_BYTES_MAX, largest + largest / 2);
+            long least = given.has(Keys.PROTO_MAX_BULK_LEN) ? 0 : argumentsMax() * SHORT_ARGUMENT_BYTES;
+            fitted = fitted.with(Keys.REQUEST_BYTES_MAX, Math.max(largest + largest / 2, least));
         }
         if (!given.has(Keys.OUTPUT_BYTES_MAX)) {
             long pause = fitted.get(Keys.OUTPUT_PAUSE_BYTES);
@@ -259,6 +263,10 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
         return memoryBytes / INDEX_SHARE;
     }
 
+    private long argumentsMax() {
+        return Math.min(heapBytes / ARGUMENT_HEAP_BYTES, ARGUMENTS_MAX);
+    }
+
     private long cacheBytesMax() {
         return memoryBytes / 4 * 3;
     }
@@ -325,7 +333,7 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
         long largest = Math.min(old / 8 / MIB * MIB, 64 * MIB);
         values.put(Keys.PROTO_MAX_BULK_LEN, largest);
         values.put(Keys.REQUEST_BYTES_MAX, largest + largest / 2);
-        values.put(Keys.ARGUMENTS_MAX, Math.min(heapBytes / ARGUMENT_HEAP_BYTES, ARGUMENTS_MAX));
+        values.put(Keys.ARGUMENTS_MAX, argumentsMax());
         // A block holds one wanted row and many others, so a small node does better with the row cache.
         long blocks = Math.max(memoryBytes / 64, (memoryBytes - 1024 * MIB) / 6);
         values.put(Keys.STORE_BLOCK_CACHE_BYTES, Math.min(blocks, (memoryBytes - heapBytes - FIXED_BYTES) / 3));

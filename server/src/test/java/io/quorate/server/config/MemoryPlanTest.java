@@ -78,6 +78,14 @@ class MemoryPlanTest {
         assertThat(20 * plan.clusterWriteBytesMax(largest) + 30 * MIB).isLessThan(plan.heapBytes());
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {512, 1024, 4096})
+    void theMostArgumentsFitIntoARequestIfTheyAreShort(long memoryMib) {
+        Configuration fitted = of(memoryMib).fit(Sources.set(Configuration.defaults(), "join=127.0.0.1"));
+        assertThat(fitted.get(Keys.REQUEST_BYTES_MAX))
+                .isGreaterThanOrEqualTo((32 + 16) * fitted.get(Keys.ARGUMENTS_MAX));
+    }
+
     @Test
     void aMemberWithoutJoinTakesShorterValuesToo(@TempDir Path data) throws IOException {
         Configuration given = Sources.set(Configuration.defaults(), "data=" + data);
