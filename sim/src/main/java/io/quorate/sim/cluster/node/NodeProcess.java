@@ -14,6 +14,7 @@ import io.quorate.core.control.metadata.Change;
 import io.quorate.core.control.metadata.Metadata;
 import io.quorate.core.control.metadata.Newcomer;
 import io.quorate.core.control.metadata.PartitionId;
+import io.quorate.core.control.metadata.PartitionState;
 import io.quorate.core.control.metadata.Placements;
 import io.quorate.core.control.placement.Rearrangement;
 import io.quorate.core.identity.NodeId;
@@ -34,6 +35,7 @@ import io.quorate.core.node.transport.ShardNumber;
 import io.quorate.core.partition.Partitioning;
 import io.quorate.core.publish.Exchange;
 import io.quorate.core.publish.Kind;
+import io.quorate.core.route.Leaders;
 import io.quorate.core.route.RouteConfig;
 import io.quorate.core.route.RouteEvent;
 import io.quorate.core.rule.Rules;
@@ -356,6 +358,15 @@ public final class NodeProcess implements AssignedProcess {
     /// Sets the `move-rate` of all shards; 0 stands for no limit.
     public void limitMoves(LongSupplier bytesASecond) {
         for (SimShard each : shards) each.runtime().loads().follow(bytesASecond, () -> Long.MAX_VALUE);
+    }
+
+    /// The newest epoch of a partition that this process knows; 0 if it knows none.
+    public long epochOf(int partition) {
+        return assigned.of(partition)
+                .map(Leaders.Leadership::epoch)
+                .or(() ->
+                        metadata().placements().find(PartitionId.of(partition)).map(PartitionState::epoch))
+                .orElse(0L);
     }
 
     /// True if this process leads a partition in an epoch, and serves.

@@ -1,10 +1,12 @@
 package io.quorate.sim.cluster.node;
 
+import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.sim.cluster.harness.ClusterRun;
 import io.quorate.sim.cluster.harness.ClusterWorkload;
 import io.quorate.sim.run.Chance;
 import io.quorate.sim.workload.Replies;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,6 +14,7 @@ import java.util.List;
 ///
 /// Checked during the run: no waiter sleeps beside its data while its partitions serve. They serve as long as a second
 /// connection to the waiter's shard gets prompt answers to reads of all its keys. A write would wake the waiter.
+/// The time begins anew with each epoch of the data's partition: that interrupts a waiter that is taking its data.
 public final class Waiters implements ClusterWorkload {
     public static final String SERVED = "a client that waits without a time limit is served";
 
@@ -171,12 +174,24 @@ public final class Waiters implements ClusterWorkload {
         private void probe(long sleptNanos) {
             if (sleptNanos > SLEEP_NANOS_MAX) run.violate(this + " sleeps beside its data while its partitions serve");
             long dueNanos = run.nowNanos() + STEP_NANOS + PROMPT_NANOS;
+            long epoch = epoch();
             producer.send(
                     line(kind.hasTwoKeys() ? "EXISTS %a %b" : READ),
                     reply -> step(() -> {
                         boolean serves = reply instanceof Reply.Int && run.nowNanos() <= dueNanos;
-                        probe(serves ? sleptNanos + STEP_NANOS : 0);
+                        probe(serves && epoch == epoch() ? sleptNanos + STEP_NANOS : 0);
                     }));
+        }
+
+        /// The epoch of the partition with the data; 0 while their table is being changed.
+        private long epoch() {
+            try {
+                byte[] key = fedKey.getBytes(StandardCharsets.UTF_8);
+                return process.epochOf(
+                        process.shard().partitions().targetOf(key).number());
+            } catch (Refusal _) {
+                return 0;
+            }
         }
 
         private void answered(Reply reply) {

@@ -24,6 +24,13 @@ class CommandSimulationTest {
         }
     }
 
+    /// Reads are prompt, while nine epochs in seven seconds keep a waiter from writing.
+    @Test
+    @Tag("seeds")
+    void aWaiterThatEpochsInterruptDoesNotCountAsAsleep() {
+        assertThat(CommandSimulation.PLAN.run(-514347699358989898L).violation()).isEmpty();
+    }
+
     @Test
     @Tag("slow")
     void theSameSeedGivesTheSameTrace() {
