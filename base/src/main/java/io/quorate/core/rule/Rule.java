@@ -584,6 +584,8 @@ public enum Rule {
     FEED_KEEPS_PLACEMENT(Part.FEED, "forget the events of a placement that a table has left"),
     /// A leader refuses a share whose coordinator knows other feeds.
     SHARE_KNOWS_FEEDS(Part.FEED, "take a share that was made for other feeds"),
+    /// Requests of a pipeline share a transaction only under the feeds by which they were chosen.
+    SHARING_KNOWS_FEEDS(Part.FEED, "give one event to two requests that were joined before their feed was known"),
     /// A partition serves a feed once the transactions from before its start have ended.
     FEED_AWAITS_OLD_HOLDS(Part.FEED, "serve a new feed beside transactions without events"),
     /// A cursor in front of a deleted event is refused.

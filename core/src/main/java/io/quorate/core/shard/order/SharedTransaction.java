@@ -3,6 +3,7 @@ package io.quorate.core.shard.order;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.PartObserver;
+import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.rule.Rule;
 import io.quorate.core.shard.partition.Target;
@@ -32,6 +33,9 @@ final class SharedTransaction implements Sharing, PartObserver {
     private final List<Invocation> parts = new ArrayList<>();
     private final long beganNanos;
 
+    /// The digest of the change feeds by which the members were chosen.
+    private final long feeds;
+
     /// The duration of each part, in the run that has counted.
     private final long[] partNanos;
 
@@ -52,6 +56,7 @@ final class SharedTransaction implements Sharing, PartObserver {
         first = members.getFirst().requests().getFirst();
         connection = first.connection();
         beganNanos = nowNanos();
+        feeds = shard.partitions().feeds().digest();
         for (Member member : members) {
             requestCount += member.requests().size();
             for (Request each : member.commands()) parts.add(each.invocation());
@@ -72,6 +77,9 @@ final class SharedTransaction implements Sharing, PartObserver {
     // ---- The run ----
 
     Reply run(Execution execution) {
+        // Two writes to a key that has got a feed meanwhile would have one event.
+        if (shard.partitions().feeds().digest() != feeds && shard.rules().hold(Rule.SHARING_KNOWS_FEEDS))
+            throw new Refusal("TRYAGAIN the change feeds have changed");
         execution.observeParts(this);
         execution.share();
         return stages.runAll(parts, execution);

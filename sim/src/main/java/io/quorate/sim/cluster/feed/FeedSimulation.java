@@ -34,6 +34,7 @@ public final class FeedSimulation {
                             Rule.FAR_STAMP_IS_REFUSED,
                             Rule.GAP_IS_REPORTED,
                             Rule.SHARE_KNOWS_FEEDS,
+                            Rule.SHARING_KNOWS_FEEDS,
                             Rule.FEED_AWAITS_OLD_HOLDS),
                     "FeedStoryTest.aStoryFailsWithoutItsRule");
 

@@ -91,6 +91,7 @@ class FeedStoryTest {
             case FAR_STAMP_IS_REFUSED -> FeedStoryTest::aTimeThatIsAheadExpiresNoKeyElsewhere;
             case GAP_IS_REPORTED -> FeedStoryTest::aReaderThatWasAwayTooLongIsTold;
             case SHARE_KNOWS_FEEDS -> FeedStoryTest::aLateShareGetsItsEvents;
+            case SHARING_KNOWS_FEEDS -> FeedStoryTest::eachWriteOfAPipelineHasItsEvent;
             case FEED_AWAITS_OLD_HOLDS -> FeedStoryTest::theFirstCursorAwaitsOlderTransactions;
             default -> throw new IllegalArgumentException(rule + " has no story");
         };
@@ -150,6 +151,24 @@ class FeedStoryTest {
         story.await(() -> !writer.replies.isEmpty());
         assertThat(writer.replies).containsExactly("+OK");
         assertThat(fields(story, "OLDEST", "key")).containsExactlyInAnyOrderElementsOf(KEYS);
+    }
+
+    /// The first write runs alone, and the others are joined before the feed begins.
+    private static void eachWriteOfAPipelineHasItsEvent(Rules rules) {
+        Story story = story(rules, "changes=off");
+        StoryClient writer = client(story, 1);
+        Runnable release = story.run
+                .fleet()
+                .network()
+                .hold(message -> !writer.replies.isEmpty() && FollowerReadStoryTest.is(TxnMessage.Read.class, message));
+        for (String value : List.of("0", "1", "2", "3")) writer.send(setAll(value));
+        story.run.runUntil(story.run.nowNanos() + 100 * MILLI);
+        story.ask("TABLE ALTER default changes=1h");
+        assertThat(writer.replies).hasSize(1);
+        release.run();
+        story.await(() -> writer.replies.size() == 4);
+        assertThat(writer.replies).containsOnly("+OK");
+        assertThat(fields(story, "OLDEST", "value")).hasSize(3 * KEYS.size()).containsSubsequence("1", "2", "3");
     }
 
     /// A scan that follows the cursor must see the transaction, which has no events.
