@@ -4,7 +4,7 @@
 /// Holds: a request takes effect after the earlier ones of its connection, as far as `pipeline-order` promises that.
 ///
 /// May use `command`, `control.metadata`, `rule`, `shard.env`, `shard.multi`, `shard.partition`, `shard.request`,
-/// `store` and `table`.
+/// `shard.slots`, `store` and `table`.
 @NullMarked
 package io.quorate.core.shard.order;
 
