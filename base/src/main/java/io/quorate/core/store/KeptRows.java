@@ -18,6 +18,9 @@ public final class KeptRows {
     /// The first possible row.
     public static final RowKey FROM = start(LOCK);
 
+    /// The first possible reply to a waiter. These rows lie directly before [#FROM], and `FLUSHALL` leaves them, too.
+    public static final RowKey WAITER_REPLIES = start((byte) 1);
+
     /// The end of the locks.
     public static final RowKey END_OF_LOCKS = start(ONCE);
 

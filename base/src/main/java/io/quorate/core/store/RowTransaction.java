@@ -636,7 +636,7 @@ abstract sealed class RowTransaction permits Transaction {
         return writeCount;
     }
 
-    /// Deletes all rows but the [KeptRows], the [TransactionRows] and the [FeedRows].
+    /// Deletes all rows but the replies to waiters, the [KeptRows], the [TransactionRows] and the [FeedRows].
     final void deleteAll() {
         pass(RowGate.ALL_KEYS, true);
         requireAllHeld();
@@ -646,7 +646,7 @@ abstract sealed class RowTransaction permits Transaction {
                 rules.hold(Rule.EVENTS_OUTLIVE_FLUSH) ? RowKey.startOf(RowKey.STATE_SPACE + 1) : FeedRows.FROM;
         List<WriteSet.Change.DeleteRange> ranges = rules.hold(Rule.KEPT_ROWS_OUTLIVE_FLUSH)
                 ? List.of(
-                        new WriteSet.Change.DeleteRange(first, KeptRows.FROM),
+                        new WriteSet.Change.DeleteRange(first, KeptRows.WAITER_REPLIES),
                         new WriteSet.Change.DeleteRange(behindState, end))
                 : List.of(new WriteSet.Change.DeleteRange(first, end));
         Writes own = writes();

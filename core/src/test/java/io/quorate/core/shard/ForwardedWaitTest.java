@@ -318,6 +318,19 @@ class ForwardedWaitTest {
     }
 
     @Test
+    void aReplyThatIsOnItsWayOutlivesAFlush() {
+        var client = waitingAt(2, "BLPOP list 0");
+        pushAndCutOff("RPUSH list a b");
+        var writer = cluster.node(1).connectPlain().say("FLUSHALL", "RPUSH list c");
+        cluster.rest();
+        assertThat(writer.heard()).containsExactly("OK", "1");
+        cluster.heal();
+        cluster.isolate(1);
+        cluster.lead(2, 3).rest(Duration.ofSeconds(5));
+        assertThat(client.heard()).containsExactly("[list, a]");
+    }
+
+    @Test
     void anElementIsNotLostWhenTheNodeOfTheClientLeadsNext() {
         var client = waitingAt(2, "BLPOP list 0");
         pushAndCutOff("RPUSH list a b");

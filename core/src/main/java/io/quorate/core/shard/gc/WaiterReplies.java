@@ -2,6 +2,7 @@ package io.quorate.core.shard.gc;
 
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.ReplyCodec;
+import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.RowKey;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.ByteSink;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// - Value: `| time, ms since 1970, varint | number varint | reply |`. [WaiterReplyGc] deletes old rows.
 public final class WaiterReplies {
     /// The first possible row.
-    public static final RowKey FROM = new RowKey(new byte[] {RowKey.STATE_SPACE, 1});
+    public static final RowKey FROM = KeptRows.WAITER_REPLIES;
 
     private WaiterReplies() {}
 
