@@ -62,6 +62,8 @@ public enum Rule {
     GENERATION_IS_NEW("forget to bump the generation"),
     /// Elements that a key still refers to are not swept, even if another key that referred to them is gone.
     LIVING_IS_NOT_SWEPT("sweep the living generation"),
+    /// A cached range follows every change to its rows.
+    CACHE_FOLLOWS_WRITES("a cached range keeps a deleted row"),
     /// An overwritten element counts once.
     OVERWRITE_COUNTS_ONCE("count the wrong cardinality on overwrite"),
     /// The time in which a process itself was stopped never counts as the silence of others.

@@ -37,10 +37,10 @@ record CacheAudit(SortedMap<RowKey, byte[]> applied, Overlay overlay) {
         }
     }
 
-    /// Checks the newest version of a row that exists.
+    /// Checks the newest version of a row.
     void checkVersion(Version version) {
         var row = new Page.Row(version.key, version.value(), version.value().length);
-        checkRows(version.key, Scan.behind(version.key), 0, 1, List.of(row));
+        checkRows(version.key, Scan.behind(version.key), 0, 1, version.isAbsent() ? List.of() : List.of(row));
     }
 
     /// Checks a number that was remembered for a row.

@@ -1,75 +1,51 @@
 package io.quorate.core.store;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Ranges of a partition's keys with all their live rows, in the newest state.
 ///
 /// A read in key order takes a seek in the store, and steps over every tombstone and every overwritten version in its
-/// range. A range that is read often, or in which a read has met many such rows, is cached here, and each write keeps
-/// it up to date. Later reads cost what their live rows cost. The rows are counted, so a rank within a range takes
-/// logarithmic time.
+/// range. A new collection, a range that is read often, and one in which a read has met many such rows, are cached
+/// here, and each write keeps them up to date. Later reads cost what their live rows cost. The rows are counted, so a
+/// rank within a range takes logarithmic time.
 ///
-/// Invariant: ranges neither overlap nor adjoin, and `rows` has exactly the live rows within them.
+/// Each collection has a [RangeSet] of its own, and so has each space without elements. No range leaves its set.
 final class CachedRanges {
     /// Dead rows that a read passes in the time that its seek takes.
     private static final int DEAD_ROWS_MIN = 16;
-    /// Longest value that is kept whole. Of longer values, and of head rows, only the prefix is kept.
-    private static final int VALUE_BYTES_MAX = 1_024;
-    /// Memory of a range beside the bytes of its keys.
-    private static final int RANGE_BYTES = 200;
-
     /// Free memory below which no range is added: it would end after a few rows.
     private static final int ROOM_BYTES_MIN = 16 << 10;
 
-    /// Bytes of rows after which a read reports them.
-    private static final int UNCOUNTED_BYTES_MAX = 64 << 10;
-
-    /// Keys whose ranks are remembered; a power of two.
-    private static final int RANKED_KEYS = 16;
-
-    private static final class Range {
-        private final RowKey from;
-        /// Exclusive.
-        private final RowKey to;
-
-        private int unreadRounds;
-
-        Range(RowKey from, RowKey to) {
-            this.from = from;
-            this.to = to;
-        }
-
-        long bytes() {
-            return RANGE_BYTES + (long) from.bytes().length + to.bytes().length;
+    /// The prefix of a set's keys: their first eight bytes, and the next three.
+    private record SetId(long first, int rest) {
+        static SetId of(RowKey key) {
+            byte[] bytes = key.bytes();
+            if (!isElement(key)) return new SetId(key.space(), -1);
+            return new SetId(key.prefix(), (bytes[8] & 0xff) << 16 | (bytes[9] & 0xff) << 8 | bytes[10] & 0xff);
         }
     }
 
     private final RangeCache cache;
-    /// By first key.
-    private final TreeMap<RowKey, Range> ranges = new TreeMap<>();
-
-    private final PackedRows rows = new PackedRows();
-
+    private final Map<SetId, RangeSet> sets = new LinkedHashMap<>();
     /// A bit for each [kind][RowKey#kind()] of rows that a range may have. Writes of other kinds need no search.
     private int kinds;
+    /// The last answer of [#setOf]: a command asks for the same collection many times.
+    private SetId lastId = new SetId(-1, -1);
 
-    /// Keys with their ranks among all [#rows], until a row is added or removed. Most questions about a collection
-    /// name its start or its end.
-    private final @Nullable RowKey[] rankedKeys = new RowKey[RANKED_KEYS];
-
-    private final int[] ranks = new int[RANKED_KEYS];
+    private @Nullable RangeSet last;
 
     CachedRanges(RangeCache cache) {
         this.cache = cache;
+    }
+
+    private static boolean isElement(RowKey key) {
+        return key.kind() == RowKey.ELEMENT_SPACE
+                && key.space() < RowKey.END_OF_DATA_SPACES
+                && key.bytes().length >= Key.ELEMENT_PREFIX;
     }
 
     /// True if the dead rows have made a read about half as costly again, and the cache has room.
@@ -81,11 +57,11 @@ final class CachedRanges {
     ///
     /// @return true if its collection is read often, and the page would spare the store all of the next such read
     boolean isHot(RowKey from, Page stored) {
-        if (from.kind() != RowKey.ELEMENT_SPACE || from.bytes().length < Key.ELEMENT_PREFIX) return false;
-        return cache.isOftenReread(from, stored.rows().size() > Scan.LOOKED_ROWS_MAX)
+        return isElement(from)
+                && cache.isOftenReread(from, stored.rows().size() > Scan.LOOKED_ROWS_MAX)
                 && cache.admitsHot()
                 && stored.bytes() < cache.hotBytesMax()
-                && stored.rows().stream().allMatch(row -> row.length() <= VALUE_BYTES_MAX);
+                && stored.rows().stream().allMatch(row -> row.length() <= RangeSet.VALUE_BYTES_MAX);
     }
 
     /// Counts a listing of keys that has missed the cache.
@@ -101,15 +77,32 @@ final class CachedRanges {
     }
 
     boolean isEmpty() {
-        return ranges.isEmpty();
+        return sets.isEmpty();
     }
 
-    /// True if a key lies in a range.
-    boolean has(RowKey key) {
-        return rangeOf(key) != null;
+    private @Nullable RangeSet setOf(RowKey key) {
+        if ((kinds & 1 << key.kind()) == 0) return null;
+        SetId id = SetId.of(key);
+        if (id.first != lastId.first || id.rest != lastId.rest) {
+            lastId = new SetId(id.first, id.rest);
+            last = sets.get(lastId);
+        }
+        return last;
     }
 
     // ---- Reading ----
+
+    /// True if a key lies in a range.
+    boolean has(RowKey key) {
+        RangeSet set = setOf(key);
+        return set != null && set.has(key);
+    }
+
+    /// The value of an element, or [OrderedStore#ABSENT]; null unless a range has the key, and the whole value.
+    byte @Nullable [] value(RowKey key) {
+        RangeSet set = isElement(key) ? setOf(key) : null;
+        return set == null ? null : set.value(key);
+    }
 
     /// The first live rows with `from <= key < to`, as far as one range has them. A row may have only the prefix of
     /// its value.
@@ -117,29 +110,14 @@ final class CachedRanges {
     /// @return null if `from` lies in no range
     @Nullable
     Page page(RowKey from, RowKey to, int rowCountMax) {
-        Range range = read(from);
-        if (range == null) return null;
-        boolean isWhole = to.compareTo(range.to) <= 0;
-        RowKey end = isWhole ? to : range.to;
-        int first = rank(from);
-        int count = rank(end) - first;
-        List<Page.Row> found = new ArrayList<>();
-        PackedRows.Cursor cursor = rows.from(first);
-        for (long bytes = 0; found.size() < count; ) {
-            RowReader.Row row = cursor.next();
-            var key = new RowKey(row.key(0));
-            if (found.size() == rowCountMax || bytes >= Scan.PAGE_BYTES_MAX) return new Page(found, Optional.of(key));
-            found.add(new Page.Row(key, row.value(), cursor.length()));
-            bytes += row.bytes();
-        }
-        return new Page(found, isWhole ? Optional.empty() : Optional.of(end));
+        RangeSet set = setOf(from);
+        return set == null ? null : set.page(from, to, rowCountMax);
     }
 
     /// Number of rows with `from <= key < to`; -1 unless one range has all of them.
     int count(RowKey from, RowKey to) {
-        Range range = read(from);
-        if (range == null || to.compareTo(range.to) > 0) return -1;
-        return Math.max(0, rank(to) - rank(from));
+        RangeSet set = setOf(from);
+        return set == null ? -1 : set.count(from, to);
     }
 
     /// The first rows with `from <= key < to`, behind some that are skipped.
@@ -148,61 +126,20 @@ final class CachedRanges {
     /// @return null unless one range has all of them with their whole values
     <T> @Nullable List<T> read(
             RowKey from, RowKey to, long skipped, int countMax, RowReader<T> reader, LongConsumer counter) {
-        Range range = read(from);
-        if (range == null) return null;
-        boolean isWhole = to.compareTo(range.to) <= 0;
-        long first = rank(from) + skipped;
-        int count = Math.clamp(rank(isWhole ? to : range.to) - first, 0, countMax);
-        if (count < countMax && !isWhole) return null;
-        List<T> found = new ArrayList<>(count);
-        if (count == 0) return found;
-        PackedRows.Cursor cursor = rows.from((int) first);
-        long bytes = 0;
-        for (int i = 0; i < count; i++) {
-            RowReader.Row row = cursor.next();
-            if (row.valueLength() < cursor.length()) return null;
-            found.add(reader.read(row));
-            bytes += row.bytes();
-            if (bytes < UNCOUNTED_BYTES_MAX) continue;
-            counter.accept(bytes);
-            bytes = 0;
-        }
-        counter.accept(bytes);
-        return found;
+        RangeSet set = setOf(from);
+        return set == null ? null : set.read(from, to, skipped, countMax, reader, counter);
     }
 
-    /// The start of the first range behind `from` if that lies in front of `to`; otherwise `to`.
+    /// The start of the next range of the same set behind `from` if that lies in front of `to`; otherwise `to`.
     RowKey endOfUncached(RowKey from, RowKey to) {
-        RowKey next = ranges.higherKey(from);
-        return next != null && next.compareTo(to) < 0 ? next : to;
+        RangeSet set = setOf(from);
+        return set == null ? to : set.endOfUncached(from, to);
     }
 
-    /// The first key from `from` on that lies in no range.
+    /// The first key from `from` on that lies in no range of its set.
     RowKey firstUncached(RowKey from) {
-        Range range = rangeOf(from);
-        return range == null ? from : range.to;
-    }
-
-    private int rank(RowKey key) {
-        if (key.bytes().length > Signposts.KEY_BYTES_MAX) return rows.rank(key.bytes());
-        int place = key.hashCode() & RANKED_KEYS - 1;
-        if (!Objects.equals(key, rankedKeys[place])) {
-            rankedKeys[place] = key;
-            ranks[place] = rows.rank(key.bytes());
-        }
-        return ranks[place];
-    }
-
-    private @Nullable Range read(RowKey key) {
-        Range range = rangeOf(key);
-        if (range != null) range.unreadRounds = 0;
-        return range;
-    }
-
-    private @Nullable Range rangeOf(RowKey key) {
-        if ((kinds & 1 << key.kind()) == 0) return null;
-        Map.Entry<RowKey, Range> before = ranges.floorEntry(key);
-        return before != null && key.compareTo(before.getValue().to) < 0 ? before.getValue() : null;
+        RangeSet set = setOf(from);
+        return set == null ? from : set.firstUncached(from);
     }
 
     // ---- Changing ----
@@ -211,89 +148,96 @@ final class CachedRanges {
     ///
     /// @param live all live rows with `from <= key < to`, with their whole values or the prefixes
     void add(RowKey from, RowKey to, List<Page.Row> live) {
-        for (Page.Row row : live) {
-            if (!cache.admits(row.key().bytes().length + (long) VALUE_BYTES_MAX)) {
-                join(from, row.key());
-                return;
-            }
-            put(row.key(), row.value(), row.length());
-        }
-        join(from, to);
+        // Among the elements of a space, a shorter key belongs to no collection.
+        boolean isAmongElements = from.kind() == RowKey.ELEMENT_SPACE && from.space() < RowKey.END_OF_DATA_SPACES;
+        if (isAmongElements && !isElement(from) || from.space() == 0xff) return;
+        RangeSet set = madeSetOf(from);
+        set.add(from, to, live);
+        if (set.isEmpty()) forget(from);
     }
 
-    private void join(RowKey from, RowKey to) {
-        if (from.compareTo(to) >= 0) return;
-        if (ranges.isEmpty()) {
-            cache.enlist(this);
-            kinds = 0;
-        }
-        // A range may end at the start of the next space.
-        int last = to.bytes().length == 1 ? to.space() - 1 : to.space();
-        for (int space = from.space(); space <= last; space++) kinds |= 1 << space % RowKey.SPACES_EACH;
-        RowKey first = from;
-        RowKey end = to;
-        for (Map.Entry<RowKey, Range> entry; (entry = ranges.floorEntry(to)) != null; ) {
-            Range joined = entry.getValue();
-            if (joined.to.compareTo(from) < 0) break;
-            if (joined.from.compareTo(first) < 0) first = joined.from;
-            if (joined.to.compareTo(end) > 0) end = joined.to;
-            ranges.remove(joined.from);
-            cache.removed(joined.bytes());
-        }
-        var range = new Range(first, end);
-        ranges.put(first, range);
-        cache.added(range.bytes());
+    /// Caches a collection that has no rows yet, if memory is to spare. That spares it every read of the store.
+    ///
+    /// @param element any key within the collection
+    void addNew(RowKey element) {
+        if (cache.admitsGuess() && isElement(element) && setOf(element) == null)
+            madeSetOf(element).addEmpty();
+    }
+
+    private RangeSet madeSetOf(RowKey key) {
+        RangeSet set = setOf(key);
+        if (set != null) return set;
+        if (sets.isEmpty()) cache.enlist(this);
+        RowKey start = isElement(key) ? Key.generationRow(key) : RowKey.startOf(key.space());
+        set = new RangeSet(
+                cache, start, isElement(key) ? Key.elementsOf(start, true) : RowKey.startOf(key.space() + 1));
+        kinds |= 1 << key.kind();
+        lastId = SetId.of(key);
+        last = set;
+        sets.put(lastId, set);
+        return set;
     }
 
     /// Follows a change to the newest state.
-    void wrote(WriteSet.Change.OfRow change) {
-        Range range = rangeOf(change.key());
-        if (range == null) return;
-        byte[] value = change.newValue();
-        if (OrderedStore.isAbsent(value)) {
-            byte[] key = change.key().bytes();
-            remove(key, Arrays.copyOf(key, key.length + 1));
-            return;
+    RangeSet.Written wrote(WriteSet.Change.OfRow change) {
+        RowKey key = change.key();
+        RangeSet set = setOf(key);
+        if (set == null) return RangeSet.Written.OUTSIDE;
+        RangeSet.Written written = set.wrote(change);
+        if (written == RangeSet.Written.OUTSIDE && set.isEmpty()) forget(key);
+        return written;
+    }
+
+    /// Learns that the [RowCache] gets a row.
+    void cachedSingly(RowKey key) {
+        RangeSet set = isElement(key) ? setOf(key) : null;
+        if (set != null) set.cachedSingly(key);
+    }
+
+    /// Follows the burials of collections in a record. A collection that is being built is buried, too, but by a record
+    /// without a head.
+    void noteBurials(WriteSet writeSet) {
+        if ((kinds & 1 << RowKey.ELEMENT_SPACE) == 0) return;
+        boolean hasHead = false;
+        for (WriteSet.Change change : writeSet.changes())
+            hasHead |= change instanceof WriteSet.Change.OfRow row && row.key().kind() == RowKey.HEAD_SPACE;
+        for (WriteSet.Change change : writeSet.changes()) {
+            if (!(change instanceof WriteSet.Change.OfRow row)
+                    || row.key().kind() != RowKey.BURIED_SPACE
+                    || row.key().bytes().length != Key.ELEMENT_PREFIX) continue;
+            RowKey start = Key.elementsOf(row.key(), false);
+            RangeSet set = isElement(start) ? setOf(start) : null;
+            if (set == null) continue;
+            if (row instanceof WriteSet.Change.Put) {
+                if (hasHead) set.bury();
+            } else if (!set.hasRows()) {
+                set.drop(-1);
+                forget(start);
+            }
         }
-        put(change.key(), value, value.length);
-        if (!cache.isOverfull()) return;
-        ranges.remove(range.from);
-        release(range);
     }
 
-    private void put(RowKey key, byte[] value, int length) {
-        int bytesMax = key.kind() == RowKey.HEAD_SPACE ? Scan.PREFIX_BYTES : VALUE_BYTES_MAX;
-        long before = rows.bytes();
-        byte[] kept = value.length <= bytesMax ? value : Arrays.copyOf(value, Scan.PREFIX_BYTES);
-        if (rows.put(key.bytes(), kept, length)) Arrays.fill(rankedKeys, null);
-        cache.grew(rows.bytes() - before);
+    private void forget(RowKey key) {
+        lastId = SetId.of(key);
+        last = null;
+        sets.remove(lastId);
     }
 
-    private void remove(byte[] from, byte[] to) {
-        long before = rows.bytes();
-        rows.remove(from, to);
-        Arrays.fill(rankedKeys, null);
-        cache.grew(rows.bytes() - before);
+    /// Counts a round of ageing.
+    void age() {
+        sets.values().forEach(RangeSet::age);
     }
 
-    /// Counts a round, and drops the ranges that were not read in more rounds than these.
-    void age(int unreadRoundsMax) {
-        for (Iterator<Range> all = ranges.values().iterator(); all.hasNext(); ) {
-            Range range = all.next();
-            if (++range.unreadRounds <= unreadRoundsMax) continue;
-            all.remove();
-            release(range);
-        }
+    /// Drops the ranges that were not read in more rounds than these.
+    void drop(int unreadRoundsMax) {
+        sets.values().forEach(set -> set.drop(unreadRoundsMax));
+        sets.values().removeIf(RangeSet::isEmpty);
+        if (last != null && last.isEmpty()) last = null;
+        if (sets.isEmpty()) kinds = 0;
     }
 
     /// Drops all ranges.
     void clear() {
-        ranges.values().forEach(this::release);
-        ranges.clear();
-    }
-
-    private void release(Range range) {
-        remove(range.from.bytes(), range.to.bytes());
-        cache.removed(range.bytes());
+        drop(-1);
     }
 }

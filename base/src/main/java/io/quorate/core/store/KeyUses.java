@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
+import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// The keys that a transaction has used, and the idle times that it has asked for. A key is known by the hash code of
@@ -22,6 +23,8 @@ public final class KeyUses {
 
     /// The uses that `RESTORE` has given to keys which were not used since; null until it gives one.
     private @Nullable Map<Integer, GivenUse> given;
+
+    private @Nullable IntToLongFunction own;
 
     private final List<Integer> unknown = new ArrayList<>(0);
 
@@ -54,6 +57,13 @@ public final class KeyUses {
         seconds = new TreeMap<>(before);
     }
 
+    /// Has idle times found at once, where no other shard has to be asked.
+    ///
+    /// @param source gives the seconds for a key
+    public void knowFrom(IntToLongFunction source) {
+        own = source;
+    }
+
     /// The idle time of a key in seconds; 0 if the key joins the [#unknown] ones.
     public long idleSeconds(Key key) {
         GivenUse restored = given == null ? null : given.get(key.head().hashCode());
@@ -61,6 +71,7 @@ public final class KeyUses {
         if (seconds == null) seconds = new TreeMap<>();
         while (reflectedCount < count) seconds.put(used[reflectedCount++], 0L);
         return seconds.computeIfAbsent(key.head().hashCode(), hash -> {
+            if (own != null) return own.applyAsLong(hash);
             unknown.add(hash);
             return 0L;
         });

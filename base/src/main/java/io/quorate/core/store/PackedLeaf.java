@@ -1,35 +1,47 @@
 package io.quorate.core.store;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
-/// Some rows of [PackedRows] in order, as bytes in one array: each key is followed by its value.
+/// Some rows of [PackedRows], as a slotted page: the slots are in key order, and the bytes of a new row are appended.
+/// So a change moves no other row, and a search mostly compares the [leads][PackedRows#leadOf] in the slots.
+///
+/// A row is `| key length i32 | value length i32 | length of the whole value i32 | key | value |`.
 final class PackedLeaf implements PackedRows.Node {
-    /// A larger leaf is split. A change moves half of its bytes on average.
-    private static final int ROWS_MAX = 96;
+    /// A larger leaf is split.
+    private static final int ROWS_MAX = 64;
 
-    private static final int BYTES_MAX = 4_096;
-
+    private static final int BYTES_MAX = 8_192;
     /// Memory of the leaf, of the headers of its arrays, and of its place in a branch.
     private static final int OVERHEAD_BYTES = 112;
 
-    /// Numbers in [#marks] for each row: the start of the key, the start of the value, and the whole value's length.
-    private static final int MARKS = 3;
+    private static final int HEADER_BYTES = 3 * Integer.BYTES;
+    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+
+    private long[] leads;
+    /// The index of each row in [#data].
+    private int[] starts;
 
     private byte[] data;
-
-    /// The marks of all rows, and behind them the end of the last row.
-    private int[] marks;
-
     private int count;
+    /// End of the rows in [#data], removed ones included.
+    private int end;
+
+    private int liveBytes;
+    /// True if the last change has added a row behind all others.
+    private boolean wasAppended;
 
     PackedLeaf() {
-        this(new byte[0], new int[1], 0);
+        this(0, 0);
     }
 
-    private PackedLeaf(byte[] data, int[] marks, int count) {
-        this.data = data;
-        this.marks = marks;
-        this.count = count;
+    private PackedLeaf(int rowCount, int bytes) {
+        leads = new long[rowCount];
+        starts = new int[rowCount];
+        data = new byte[bytes];
     }
 
     @Override
@@ -39,25 +51,35 @@ final class PackedLeaf implements PackedRows.Node {
 
     @Override
     public long bytes() {
-        return OVERHEAD_BYTES + data.length + (long) Integer.BYTES * marks.length;
+        return OVERHEAD_BYTES + data.length + (long) (Long.BYTES + Integer.BYTES) * starts.length;
     }
 
     @Override
     public boolean isOverfull() {
-        return count > ROWS_MAX || count > 1 && start(count) > BYTES_MAX;
+        return count > ROWS_MAX || count > 1 && liveBytes > BYTES_MAX;
     }
 
-    private int start(int index) {
-        return marks[MARKS * index];
+    private static int field(byte[] data, int start, int number) {
+        return (int) INT.get(data, start + number * Integer.BYTES);
     }
 
-    private int middle(int index) {
-        return marks[MARKS * index + 1];
+    private static int sizeAt(byte[] data, int start) {
+        return HEADER_BYTES + field(data, start, 0) + field(data, start, 1);
     }
+
+    private int keyFrom(int index) {
+        return starts[index] + HEADER_BYTES;
+    }
+
+    private int keyTo(int index) {
+        return keyFrom(index) + field(data, starts[index], 0);
+    }
+
+    // ---- Reading ----
 
     /// Length of a row's whole value, of which the leaf may have only a prefix.
     int length(int index) {
-        return marks[MARKS * index + 2];
+        return field(data, starts[index], 2);
     }
 
     /// Prepares a row for [#show].
@@ -66,95 +88,127 @@ final class PackedLeaf implements PackedRows.Node {
     }
 
     void show(int index, RowReader.Row row) {
-        row.at(start(index), middle(index), start(index + 1));
+        int middle = keyTo(index);
+        row.at(keyFrom(index), middle, middle + field(data, starts[index], 1));
     }
 
     /// Number of rows in front of a key.
-    int rank(byte[] key) {
+    int rank(byte[] key, long lead) {
+        int index = search(key, lead);
+        return index < 0 ? ~index : index;
+    }
+
+    /// See [PackedRows#value].
+    byte @Nullable [] value(byte[] key, long lead) {
+        int index = search(key, lead);
+        if (index < 0) return OrderedStore.ABSENT;
+        int length = field(data, starts[index], 1);
+        return length < length(index) ? null : Arrays.copyOfRange(data, keyTo(index), keyTo(index) + length);
+    }
+
+    /// The index of a row; if there is none, the complement of the index that it would get.
+    private int search(byte[] key, long lead) {
         int low = 0;
         for (int high = count; low < high; ) {
             int half = (low + high) >>> 1;
-            if (compare(half, key) < 0) low = half + 1;
+            int order = leads[half] != lead
+                    ? Long.compare(leads[half], lead)
+                    : Arrays.compareUnsigned(data, keyFrom(half), keyTo(half), key, 0, key.length);
+            if (order == 0) return half;
+            if (order < 0) low = half + 1;
             else high = half;
         }
-        return low;
+        return ~low;
     }
 
-    private int compare(int index, byte[] key) {
-        return Arrays.compareUnsigned(data, start(index), middle(index), key, 0, key.length);
-    }
+    // ---- Changing ----
 
     /// Adds a row, or replaces its value.
     ///
     /// @return whether the row is new
-    boolean put(byte[] key, byte[] value, int length) {
-        int index = rank(key);
-        boolean isNew = index == count || compare(index, key) != 0;
-        int start = start(index);
-        splice(index, isNew ? index : index + 1, 1, key.length + value.length);
-        System.arraycopy(key, 0, data, start, key.length);
-        System.arraycopy(value, 0, data, start + key.length, value.length);
-        marks[MARKS * index] = start;
-        marks[MARKS * index + 1] = start + key.length;
-        marks[MARKS * index + 2] = length;
-        return isNew;
+    boolean put(byte[] key, long lead, byte[] value, int length) {
+        int found = search(key, lead);
+        int index = found < 0 ? ~found : found;
+        int size = HEADER_BYTES + key.length + value.length;
+        wasAppended = index == count;
+        if (found < 0 || sizeAt(data, starts[index]) != size) {
+            if (found >= 0) dropSlots(index, index + 1);
+            addSlot(index, lead, size);
+        }
+        int start = starts[index];
+        INT.set(data, start, key.length);
+        INT.set(data, start + Integer.BYTES, value.length);
+        INT.set(data, start + 2 * Integer.BYTES, length);
+        System.arraycopy(key, 0, data, start + HEADER_BYTES, key.length);
+        System.arraycopy(value, 0, data, start + HEADER_BYTES + key.length, value.length);
+        return found < 0;
+    }
+
+    /// Adds a slot, and room for the bytes of its row.
+    private void addSlot(int index, long lead, int size) {
+        if (size > data.length - end) {
+            // An array that is kept spares the old generation a dead one for every few changes.
+            int needed = liveBytes + size;
+            compact(needed + needed / 8 <= data.length ? data.length : needed + Math.min(needed, BYTES_MAX) / 2);
+        }
+        if (count == starts.length) resizeSlots(Math.min(2 * count + 4, ROWS_MAX + 1));
+        System.arraycopy(leads, index, leads, index + 1, count - index);
+        System.arraycopy(starts, index, starts, index + 1, count - index);
+        leads[index] = lead;
+        starts[index] = end;
+        count++;
+        end += size;
+        liveBytes += size;
     }
 
     /// Removes the rows with `from <= index < to`.
     void remove(int from, int to) {
         if (from == to) return;
-        splice(from, to, 0, 0);
-        if (start(count) < data.length / 2) trim();
+        dropSlots(from, to);
+        if (liveBytes >= data.length / 4) return;
+        compact(liveBytes);
+        resizeSlots(count);
     }
 
-    /// Replaces the rows with `from <= index < to` by room for others.
-    private void splice(int from, int to, int rowCount, int bytes) {
-        int behind = start(to);
-        int end = start(count);
-        int shift = start(from) + bytes - behind;
-        int next = from + rowCount;
-        if (shift == 0 && next == to) return;
-        int newCount = count - to + next;
-        if (end + shift > data.length) data = Arrays.copyOf(data, roomy(end + shift));
-        if (MARKS * newCount >= marks.length) marks = Arrays.copyOf(marks, MARKS * roomy(newCount) + 1);
-        System.arraycopy(data, behind, data, behind + shift, end - behind);
-        System.arraycopy(marks, MARKS * to, marks, MARKS * next, MARKS * (count - to) + 1);
-        count = newCount;
-        shift(next, shift);
+    private void dropSlots(int from, int to) {
+        for (int index = from; index < to; index++) liveBytes -= sizeAt(data, starts[index]);
+        System.arraycopy(leads, to, leads, from, count - to);
+        System.arraycopy(starts, to, starts, from, count - to);
+        count -= to - from;
     }
 
-    private static int roomy(int size) {
-        return size + Math.min(size, BYTES_MAX) / 4;
+    private void resizeSlots(int capacity) {
+        leads = Arrays.copyOf(leads, capacity);
+        starts = Arrays.copyOf(starts, capacity);
     }
 
-    /// Moves the marks of the rows from an index on.
-    private void shift(int from, int bytes) {
-        for (int at = MARKS * from; at < MARKS * count; at += MARKS) {
-            marks[at] += bytes;
-            marks[at + 1] += bytes;
+    /// Leaves out the bytes of removed rows.
+    private void compact(int capacity) {
+        byte[] former = capacity == data.length ? data.clone() : data;
+        if (capacity != data.length) data = new byte[capacity];
+        end = 0;
+        for (int index = 0; index < count; index++) {
+            int size = sizeAt(former, starts[index]);
+            System.arraycopy(former, starts[index], data, end, size);
+            starts[index] = end;
+            end += size;
         }
-        marks[MARKS * count] += bytes;
     }
 
-    private void trim() {
-        data = Arrays.copyOf(data, start(count));
-        marks = Arrays.copyOf(marks, MARKS * count + 1);
-    }
-
+    /// Rows that arrive in order leave full leaves behind.
     @Override
     public PackedRows.Half split() {
-        int half = count / 2;
-        int start = start(half);
+        int half = wasAppended ? count - 1 : count / 2;
         // The shortest key above the last row of this half keeps the branches small.
-        int common = Arrays.mismatch(data, start(half - 1), middle(half - 1), data, start, middle(half));
-        byte[] low = Arrays.copyOfRange(data, start, start + common + 1);
-        var upper = new PackedLeaf(
-                Arrays.copyOfRange(data, start, start(count)),
-                Arrays.copyOfRange(marks, MARKS * half, MARKS * count + 1),
-                count - half);
-        upper.shift(0, -start);
-        count = half;
-        trim();
+        int common = Arrays.mismatch(data, keyFrom(half - 1), keyTo(half - 1), data, keyFrom(half), keyTo(half));
+        byte[] low = Arrays.copyOfRange(data, keyFrom(half), keyFrom(half) + common + 1);
+        var upper = new PackedLeaf(count, Math.min(wasAppended ? liveBytes + liveBytes / 16 : liveBytes, BYTES_MAX));
+        for (int index = half; index < count; index++) {
+            int size = sizeAt(data, starts[index]);
+            upper.addSlot(index - half, leads[index], size);
+            System.arraycopy(data, starts[index], upper.data, upper.starts[index - half], size);
+        }
+        remove(half, count);
         return new PackedRows.Half(low, upper);
     }
 }

@@ -1,6 +1,8 @@
 package io.quorate.core.store;
 
 import java.util.Arrays;
+import java.util.NoSuchElementException;
+import org.jspecify.annotations.Nullable;
 
 /// Rows in key order, found by key or by rank in logarithmic time: a B+ tree whose branches count the rows below them.
 ///
@@ -24,18 +26,20 @@ final class PackedRows {
     /// A new node, and a key that is above all rows in front of the node and not above any of its own.
     record Half(byte[] low, Node node) {}
 
-    private static final int CHILDREN_MAX = 48;
+    private static final int CHILDREN_MAX = 64;
     private static final byte[] NO_BYTES = new byte[0];
+    private static final PackedLeaf NO_ROWS = new PackedLeaf();
 
     private static final class Branch implements Node {
-        /// Memory of a branch with its three arrays.
-        private static final int OVERHEAD_BYTES = 96 + 3 * Integer.BYTES * (CHILDREN_MAX + 1);
+        /// Memory of a branch with its four arrays.
+        private static final int OVERHEAD_BYTES = 112 + (3 * Integer.BYTES + Long.BYTES) * (CHILDREN_MAX + 1);
 
         private final Node[] children = new Node[CHILDREN_MAX + 1];
 
         /// The lowest key that each child may have. That of the first child is not used.
         private final byte[][] lows = new byte[CHILDREN_MAX + 1][];
 
+        private final long[] leads = new long[CHILDREN_MAX + 1];
         private final int[] counts = new int[CHILDREN_MAX + 1];
         private int size;
         private long lowBytes;
@@ -68,11 +72,13 @@ final class PackedRows {
         }
 
         /// The index of the child in which a key belongs.
-        int indexOf(byte[] key) {
+        int indexOf(byte[] key, long lead) {
             int low = 1;
             for (int high = size; low < high; ) {
                 int half = (low + high) >>> 1;
-                if (Arrays.compareUnsigned(lows[half], key) <= 0) low = half + 1;
+                boolean isBehind =
+                        leads[half] == lead ? Arrays.compareUnsigned(lows[half], key) <= 0 : leads[half] < lead;
+                if (isBehind) low = half + 1;
                 else high = half;
             }
             return low - 1;
@@ -82,6 +88,7 @@ final class PackedRows {
             move(index, index + 1);
             children[index] = child;
             lows[index] = low;
+            leads[index] = leadOf(low);
             counts[index] = child.count();
             lowBytes += low.length;
         }
@@ -98,6 +105,7 @@ final class PackedRows {
         private void move(int from, int to) {
             System.arraycopy(children, from, children, to, size - from);
             System.arraycopy(lows, from, lows, to, size - from);
+            System.arraycopy(leads, from, leads, to, size - from);
             System.arraycopy(counts, from, counts, to, size - from);
             size += to - from;
         }
@@ -112,18 +120,25 @@ final class PackedRows {
         }
     }
 
-    private Branch root = Branch.over(new PackedLeaf());
-
+    private Node root = new PackedLeaf();
     /// Memory of all nodes.
-    private long bytes = bytesOf(root);
+    private long bytes = root.bytes();
 
-    /// Memory of the tree; 0 without rows, because all partitions have such a tree.
-    long bytes() {
-        return isEmpty() ? 0 : bytes;
+    private int count;
+
+    /// The first eight bytes of a key, padded with zeros, as a number. Keys with different leads are in their order.
+    static long leadOf(byte[] key) {
+        return RowKey.prefixOf(key) ^ Long.MIN_VALUE;
     }
 
-    private boolean isEmpty() {
-        return root.size == 1 && root.counts[0] == 0;
+    /// Memory of the tree; 0 without rows.
+    long bytes() {
+        return count == 0 ? 0 : bytes;
+    }
+
+    /// Number of rows.
+    int count() {
+        return count;
     }
 
     private static long bytesOf(Node node) {
@@ -136,51 +151,94 @@ final class PackedRows {
 
     /// Number of rows in front of a key.
     int rank(byte[] key) {
+        long lead = leadOf(key);
         int rank = 0;
         Node node = root;
         while (node instanceof Branch branch) {
-            int index = branch.indexOf(key);
+            int index = branch.indexOf(key, lead);
             rank += branch.countBefore(index);
             node = branch.children[index];
         }
-        return rank + ((PackedLeaf) node).rank(key);
+        return rank + ((PackedLeaf) node).rank(key, lead);
+    }
+
+    /// The value of a row, or [OrderedStore#ABSENT]; null if the tree has only a prefix of it.
+    byte @Nullable [] value(byte[] key) {
+        long lead = leadOf(key);
+        return leafOf(key, lead).value(key, lead);
     }
 
     /// The rows from a rank on. The tree must not change while they are read.
-    Cursor from(int rank) {
-        return new Cursor(rank);
+    ///
+    /// @param prefix is shown in front of each key
+    Cursor from(int rank, byte[] prefix) {
+        var cursor = new Cursor(NO_BYTES, prefix);
+        cursor.passed = rank;
+        cursor.seek(rank);
+        return cursor;
+    }
+
+    /// As above, for the rows from a key on. Its rank is found only if the rows of one leaf are not enough.
+    Cursor from(byte[] key, byte[] prefix) {
+        long lead = leadOf(key);
+        var cursor = new Cursor(key, prefix);
+        PackedLeaf leaf = leafOf(key, lead);
+        cursor.enter(leaf, leaf.rank(key, lead));
+        return cursor;
+    }
+
+    private PackedLeaf leafOf(byte[] key, long lead) {
+        Node node = root;
+        while (node instanceof Branch branch) node = branch.children[branch.indexOf(key, lead)];
+        return (PackedLeaf) node;
     }
 
     /// A place in the order of rows.
     final class Cursor {
-        private final RowReader.Row row = new RowReader.Row();
-        private PackedLeaf leaf;
+        private final RowReader.Row row;
+        private PackedLeaf leaf = NO_ROWS;
         private int index;
-        private int rank;
+        /// The next row is so many behind the first one from this key on.
+        private int passed;
 
-        private Cursor(int first) {
-            rank = first;
-            leaf = seek();
+        private byte[] first;
+
+        private Cursor(byte[] first, byte[] prefix) {
+            this.first = first;
+            row = new RowReader.Row(prefix);
         }
 
-        private PackedLeaf seek() {
-            index = rank;
+        private void seek(int rank) {
+            int left = rank;
             Node node = root;
             while (node instanceof Branch branch) {
                 int child = 0;
-                while (child < branch.size - 1 && index >= branch.counts[child]) index -= branch.counts[child++];
+                while (child < branch.size - 1 && left >= branch.counts[child]) left -= branch.counts[child++];
                 node = branch.children[child];
             }
-            var found = (PackedLeaf) node;
+            enter((PackedLeaf) node, left);
+        }
+
+        private void enter(PackedLeaf found, int at) {
+            leaf = found;
+            index = at;
             found.enter(row);
-            return found;
+        }
+
+        boolean hasNext() {
+            if (index < leaf.count()) return true;
+            if (first.length > 0) passed += rank(first);
+            first = NO_BYTES;
+            if (passed >= count) return false;
+            seek(passed);
+            return true;
         }
 
         /// The next row, which must exist. It is valid until the next call.
         RowReader.Row next() {
-            if (index == leaf.count()) leaf = seek();
+            if (!hasNext()) throw new NoSuchElementException();
             leaf.show(index++, row);
-            rank++;
+            passed++;
             return row;
         }
 
@@ -196,27 +254,27 @@ final class PackedRows {
     ///
     /// @param value the value, or a prefix of it
     /// @param length length of the whole value
-    /// @return whether the row is new
-    boolean put(byte[] key, byte[] value, int length) {
-        boolean isNew = put(root, key, value, length);
-        if (!root.isOverfull()) return isNew;
-        root = Branch.over(root);
-        bytes += root.bytes();
-        split(root, 0);
-        return isNew;
+    void put(byte[] key, byte[] value, int length) {
+        if (put(root, key, leadOf(key), value, length)) count++;
+        if (!root.isOverfull()) return;
+        Branch top = Branch.over(root);
+        root = top;
+        bytes += top.bytes();
+        split(top, 0);
     }
 
-    private boolean put(Branch branch, byte[] key, byte[] value, int length) {
-        int index = branch.indexOf(key);
-        Node child = branch.children[index];
-        boolean isNew;
-        if (child instanceof PackedLeaf leaf) {
+    /// @return whether the row is new
+    private boolean put(Node node, byte[] key, long lead, byte[] value, int length) {
+        if (!(node instanceof Branch branch)) {
+            var leaf = (PackedLeaf) node;
             bytes -= leaf.bytes();
-            isNew = leaf.put(key, value, length);
+            boolean isNew = leaf.put(key, lead, value, length);
             bytes += leaf.bytes();
-        } else {
-            isNew = put((Branch) child, key, value, length);
+            return isNew;
         }
+        int index = branch.indexOf(key, lead);
+        Node child = branch.children[index];
+        boolean isNew = put(child, key, lead, value, length);
         if (isNew) branch.counts[index]++;
         if (child.isOverfull()) split(branch, index);
         return isNew;
@@ -232,18 +290,20 @@ final class PackedRows {
     }
 
     /// Removes the rows with `from <= key < to`, in a time that grows with the number of their leaves.
-    void remove(byte[] from, byte[] to) {
-        remove(root, from, to);
-        while (root.size == 1 && root.children[0] instanceof Branch only) {
-            bytes -= root.bytes();
-            root = only;
+    ///
+    /// @param to null for the end
+    void remove(byte[] from, byte @Nullable [] to) {
+        count -= remove(root, from, to);
+        while (root instanceof Branch top && top.size == 1) {
+            bytes -= top.bytes();
+            root = top.children[0];
         }
     }
 
     /// @return the number of removed rows
-    private int remove(Branch branch, byte[] from, byte[] to) {
-        int first = branch.indexOf(from);
-        int last = branch.indexOf(to);
+    private int remove(Branch branch, byte[] from, byte @Nullable [] to) {
+        int first = branch.indexOf(from, leadOf(from));
+        int last = to == null ? branch.size - 1 : branch.indexOf(to, leadOf(to));
         int removed = 0;
         for (int index = last; index >= first; index--) {
             Node child = branch.children[index];
@@ -258,12 +318,12 @@ final class PackedRows {
         return removed;
     }
 
-    private int remove(Node node, byte[] from, byte[] to) {
+    private int remove(Node node, byte[] from, byte @Nullable [] to) {
         if (!(node instanceof PackedLeaf leaf)) return remove((Branch) node, from, to);
-        int count = leaf.count();
+        int before = leaf.count();
         bytes -= leaf.bytes();
-        leaf.remove(leaf.rank(from), leaf.rank(to));
+        leaf.remove(leaf.rank(from, leadOf(from)), to == null ? before : leaf.rank(to, leadOf(to)));
         bytes += leaf.bytes();
-        return count - leaf.count();
+        return before - leaf.count();
     }
 }

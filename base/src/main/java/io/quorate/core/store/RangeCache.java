@@ -13,8 +13,8 @@ import java.util.List;
 final class RangeCache {
     /// Changes to rows, and reads that miss the cache, between two rounds of ageing. A round looks at every range.
     static final int ROUND_CHANGES = 1 << 16;
-    /// Rounds for which a range stays without being read, while half of the memory is free.
-    static final int UNREAD_ROUNDS_MAX = 16;
+    /// Rounds without a read beyond which ranges count as equally old.
+    static final int UNREAD_ROUNDS_MAX = 256;
 
     /// Searches that end at one key before its range is cached.
     static final int SEARCHES_MIN = 32;
@@ -34,6 +34,8 @@ final class RangeCache {
     private static final int MISSED_PLACES = 2_048;
 
     private final long bytesMax;
+    /// Memory of all ranges up to which new collections are cached.
+    private final long guessBytesMax;
     private final Repeats searches = new Repeats(SEARCHED_PLACES);
     private final Repeats misses = new Repeats(MISSED_PLACES);
 
@@ -47,8 +49,10 @@ final class RangeCache {
     private int rangeCount;
     private long changeCount;
 
-    RangeCache(long bytesMax) {
+    /// @param rowCacheBytesMax a shard with little memory for single rows has none for guesses, either
+    RangeCache(long bytesMax, long rowCacheBytesMax) {
         this.bytesMax = bytesMax;
+        guessBytesMax = Math.min(bytesMax / 2, rowCacheBytesMax);
     }
 
     /// True if more rows fit. A quarter of the memory is left for the rows that are written into cached ranges.
@@ -64,6 +68,16 @@ final class RangeCache {
     /// which save more.
     boolean admitsHot() {
         return bytes < hotBytesMax() && rangeCount < RANGES_MAX / 2;
+    }
+
+    /// True if a new collection may be cached, although nobody may ever read it in order.
+    boolean admitsGuess() {
+        return keepsGuesses() && rangeCount < RANGES_MAX / 8 * 3;
+    }
+
+    /// True if such a collection may grow.
+    boolean keepsGuesses() {
+        return bytes < guessBytesMax;
     }
 
     long hotBytesMax() {
@@ -152,14 +166,19 @@ final class RangeCache {
         if (!users.contains(user)) users.add(user);
     }
 
-    /// Counts changes to the rows of any partition, and drops the ranges that were not read for long.
+    /// Counts changes to the rows of any partition. A crowded cache drops the ranges that were not read for longest.
     void age(int moreChanges) {
         if (users.isEmpty()) return;
         changeCount += moreChanges;
         if (changeCount < ROUND_CHANGES) return;
         changeCount = 0;
-        boolean isCrowded = bytes > bytesMax / 2 || rangeCount > RANGES_MAX / 4;
-        for (CachedRanges user : users) user.age(isCrowded ? 1 : UNREAD_ROUNDS_MAX);
+        users.forEach(CachedRanges::age);
+        for (int rounds = UNREAD_ROUNDS_MAX; rounds > 0 && isCrowded(); rounds /= 4)
+            for (CachedRanges user : users) user.drop(rounds);
         users.removeIf(CachedRanges::isEmpty);
+    }
+
+    private boolean isCrowded() {
+        return bytes > bytesMax / 16 * 7 || rangeCount > RANGES_MAX / 4;
     }
 }

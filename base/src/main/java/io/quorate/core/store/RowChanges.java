@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class RowChanges {
     /// Most changes that are searched without an index.
     private static final int UNINDEXED_MAX = 8;
+    /// Most changes that are searched for a range without being sorted.
+    private static final int UNSORTED_MAX = 32;
 
     private static final int[] NO_INDEX = {};
 
@@ -92,6 +94,14 @@ final class RowChanges {
             for (int i = 0; i < size; i++) sorted.put(all[i].key(), versionOf(all[i]));
         }
         return sorted.subMap(from, true, to, false).values().iterator();
+    }
+
+    /// True if a row with `from <= key < to` is changed.
+    boolean hasAny(RowKey from, RowKey to) {
+        if (size > UNSORTED_MAX) return range(from, to).hasNext();
+        for (int i = 0; i < size; i++)
+            if (all[i].key().compareTo(from) >= 0 && all[i].key().compareTo(to) < 0) return true;
+        return false;
     }
 
     private static Version versionOf(Change.OfRow change) {

@@ -48,16 +48,17 @@ public final class RowKey implements Comparable<RowKey> {
     /// compare two keys without reading their bytes, which lie elsewhere in memory.
     private final long prefix;
 
-    private final int hash;
+    /// 0 until it is needed: the ends of ranges are never hashed. Threads that race here compute the same number.
+    private int hash;
 
     /// @param bytes those of a row; kept, not copied; never changed afterwards
     public RowKey(byte[] bytes) {
-        this(bytes, hashOf(bytes, 0, bytes.length));
+        this(bytes, 0);
     }
 
     private RowKey(byte[] bytes, int hash) {
         this.bytes = bytes;
-        this.prefix = prefix(bytes);
+        this.prefix = prefixOf(bytes);
         this.hash = hash;
     }
 
@@ -132,10 +133,10 @@ public final class RowKey implements Comparable<RowKey> {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof RowKey that && hash == that.hash && Arrays.equals(bytes, that.bytes);
+        return other instanceof RowKey that && prefix == that.prefix && Arrays.equals(bytes, that.bytes);
     }
 
-    private static long prefix(byte[] bytes) {
+    static long prefixOf(byte[] bytes) {
         if (bytes.length >= Long.BYTES) return (long) LONG.get(bytes, 0);
         long prefix = 0;
         for (int i = 0; i < bytes.length; i++) prefix |= (bytes[i] & 0xffL) << 56 - 8 * i;
@@ -144,7 +145,9 @@ public final class RowKey implements Comparable<RowKey> {
 
     @Override
     public int hashCode() {
-        return hash;
+        int known = hash;
+        if (known == 0) hash = known = hashOf(bytes, 0, bytes.length);
+        return known;
     }
 
     @Override

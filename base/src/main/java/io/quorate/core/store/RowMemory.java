@@ -47,7 +47,7 @@ public final class RowMemory {
     public RowMemory(
             long cacheBytesMax, CacheBlocks blocks, long rangeBytesMax, long readBytesMax, long writeBytesMax) {
         cache = new RowCache(cacheBytesMax, blocks);
-        ranges = new RangeCache(rangeBytesMax);
+        ranges = new RangeCache(rangeBytesMax, cacheBytesMax);
         hot = new HotRows(hotBytesMax(rangeBytesMax));
         this.readBytesMax = readBytesMax;
         this.writeBytesMax = writeBytesMax;

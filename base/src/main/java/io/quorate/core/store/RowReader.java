@@ -10,6 +10,9 @@ public interface RowReader<T> {
 
     /// The key and the value of a row, as parts of arrays that must be neither changed nor kept.
     final class Row {
+        /// The beginning of the key, which the array lacks.
+        private final byte[] prefix;
+
         private byte[] keyBytes = OrderedStore.ABSENT;
         private int keyFrom;
         private int keyTo;
@@ -19,6 +22,14 @@ public interface RowReader<T> {
 
         /// True if the value is an array of its own, which never changes.
         private boolean isValueShared;
+
+        public Row() {
+            this(new byte[0]);
+        }
+
+        Row(byte[] prefix) {
+            this.prefix = prefix;
+        }
 
         /// Moves to a row of a page.
         public Row at(Page.Row row) {
@@ -41,7 +52,7 @@ public interface RowReader<T> {
 
         /// Moves to a row [in][#in] that array, whose value follows its key.
         void at(int from, int middle, int to) {
-            keyFrom = from;
+            keyFrom = from - prefix.length;
             keyTo = middle;
             valueFrom = middle;
             valueTo = to;
@@ -49,10 +60,15 @@ public interface RowReader<T> {
 
         /// A copy of the key from an index on.
         public byte[] key(int from) {
-            return Arrays.copyOfRange(keyBytes, keyFrom + from, keyTo);
+            if (from >= prefix.length) return Arrays.copyOfRange(keyBytes, keyFrom + from, keyTo);
+            byte[] key = Arrays.copyOfRange(prefix, from, keyTo - keyFrom);
+            int rest = keyFrom + prefix.length;
+            System.arraycopy(keyBytes, rest, key, prefix.length - from, keyTo - rest);
+            return key;
         }
 
-        /// The array with the key, which begins at [#keyFrom()].
+        /// The array with the key of an element, which begins at [#keyFrom()]. Its first [Key#ELEMENT_PREFIX] bytes
+        /// may be missing there.
         public byte[] keyBytes() {
             return keyBytes;
         }
@@ -81,6 +97,12 @@ public interface RowReader<T> {
 
         public boolean hasValue(byte[] value) {
             return Arrays.equals(valueBytes, valueFrom, valueTo, value, 0, value.length);
+        }
+
+        /// True if the key is in front of another one with the same [#prefix].
+        boolean isBelow(byte[] key) {
+            int from = prefix.length;
+            return Arrays.compareUnsigned(keyBytes, keyFrom + from, keyTo, key, from, key.length) < 0;
         }
 
         /// The row as one that may be kept.

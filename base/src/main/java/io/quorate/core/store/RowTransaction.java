@@ -288,7 +288,9 @@ abstract sealed class RowTransaction permits Transaction {
         }
         if (span != null) return merged(scan, hasFlushed(scan.from()) ? Page.NOTHING : fetchedPage(scan));
         boolean isCacheable = seesNewest() && scan.isShort() && scan.filter().needsOnlyPrefixes();
-        Page cached = isCacheable ? rows.cachedPrefixes(scan) : null;
+        boolean mayBeCached =
+                isCacheable || seesNewest() && scan.isShort() && scan.filter().equals(Scan.KEYS);
+        Page cached = mayBeCached ? rows.cachedPrefixes(scan) : null;
         if (cached != null) return withOwnWrites(scan, cached);
         Page page = merged(scan, fetchedPage(scan));
         long liveCount =
@@ -391,7 +393,7 @@ abstract sealed class RowTransaction permits Transaction {
     public final long countCached(RowKey from, RowKey to) {
         long count = seesNewest() && !hasFlushed(from) ? rows.countCached(from, to) : -1;
         if (count < 0) return count;
-        if (writes != null) {
+        if (writes != null && writes.hasAny(from, to)) {
             int ownCount = 0;
             for (Iterator<Version> own = writes.range(from, to); own.hasNext(); ) {
                 if (++ownCount > COUNTED_WRITES_MAX) return -1;
@@ -417,7 +419,7 @@ abstract sealed class RowTransaction permits Transaction {
     }
 
     private boolean hasChanged(RowKey from, RowKey to) {
-        return writes != null && (writes.deletes(from) || writes.range(from, to).hasNext());
+        return writes != null && (writes.deletes(from) || writes.hasAny(from, to));
     }
 
     /// A number that depends on a key's value alone, and takes long to compute. It is remembered until the key's head
@@ -576,6 +578,9 @@ abstract sealed class RowTransaction permits Transaction {
     ///
     /// @return the value that this transaction had written there before; null if there is none
     public final byte @Nullable [] putRow(RowKey row, byte[] value) {
+        // A generation without rows is a fact, even if this run is dropped.
+        if (isOfOwnGeneration(row) && span == null && rules.hold(Rule.GENERATION_IS_NEW))
+            rows.ranges().addNew(row);
         byte[] former = writes().put(row, value);
         return former == null || OrderedStore.isAbsent(former) ? null : former;
     }

@@ -151,12 +151,28 @@ public final class Rows {
         if (cached != null) return cached;
         Version pending = overlay.get(key);
         if (pending != null) return pending;
-        byte[] value = store.get(partition, key);
+        byte[] value = cachedValue(key);
+        if (value == null) value = store.get(partition, key);
         if (OrderedStore.isNotResident(value)) return null;
         // That there is no row is worth as much as a row: the store would search all its files again.
         Version version = OrderedStore.isAbsent(value) ? Version.neverWritten(key) : new Version(key, value, 0);
-        if (isCached(key)) cache.put(partition, version);
+        keep(version);
         return version;
+    }
+
+    /// Caches a row that was read.
+    private void keep(Version version) {
+        if (!isCached(version.key)) return;
+        ranges.cachedSingly(version.key);
+        cache.put(partition, version);
+    }
+
+    /// See [CachedRanges#value].
+    private byte @Nullable [] cachedValue(RowKey key) {
+        byte[] value = ranges.value(key);
+        CacheAudit audit = value == null ? null : audit();
+        if (value != null && audit != null) audit.checkVersion(new Version(key, value, 0));
+        return value;
     }
 
     /// False for the rows of indexes, for tokens of `ONCE` and for rows of transactions. Few of them are ever read
@@ -338,16 +354,24 @@ public final class Rows {
         boolean isSweeping = writeSet.changes().size() > CACHED_DELETIONS_MAX;
         boolean isOfStream = exceedProcessorCache() && writesStream(writeSet);
         boolean hasWrittenRows = false;
+        boolean hasBurials = false;
         for (WriteSet.Change change : writeSet.changes()) {
+
             switch (change) {
                 case WriteSet.Change.OfRow row -> {
                     hasWrittenRows = true;
-                    ranges.wrote(row);
+                    hasBurials |= row.key().kind() == RowKey.BURIED_SPACE;
+                    boolean isFollowed = rules.hold(Rule.CACHE_FOLLOWS_WRITES) || row instanceof WriteSet.Change.Put;
+                    RangeSet.Written written = isFollowed ? ranges.wrote(row) : RangeSet.Written.OUTSIDE;
+                    if (written == RangeSet.Written.ONLY_HERE) continue;
+                    boolean isInRange =
+                            written == RangeSet.Written.INSIDE && row.key().kind() == RowKey.ELEMENT_SPACE;
                     hot.forget(row.key());
                     if (!isCached(row.key())) continue;
                     var version = new Version(row.key(), row.newValue(), lsn);
                     // The rows of a large record would evict the rows that are in use.
-                    if (isLarge || isSweeping && version.isAbsent()) cache.remove(partition, version.key);
+                    if (isLarge || (isSweeping || isInRange) && version.isAbsent())
+                        cache.remove(partition, version.key);
                     else if (isReadInOrder(row, isOfStream)) cache.replace(partition, version);
                     else cache.put(partition, version);
                 }
@@ -359,6 +383,7 @@ public final class Rows {
                 }
             }
         }
+        if (hasBurials) ranges.noteBurials(writeSet);
         memory.ranges().age(writeSet.changes().size());
         return overlay.write(lsn, writeSet);
     }
@@ -443,7 +468,7 @@ public final class Rows {
             if (pending != null) return pending;
         }
         var version = new Version(key, fetched, 0);
-        if (isCached(key)) cache.put(partition, version);
+        keep(version);
         return version;
     }
 

@@ -116,6 +116,11 @@ final class Writes {
         return changes.range(from, to);
     }
 
+    /// True if a row with `from <= key < to` is written or deleted.
+    boolean hasAny(RowKey from, RowKey to) {
+        return changes.hasAny(from, to);
+    }
+
     /// Sets the head of a key.
     ///
     /// @param former the head that is replaced; null if the key is new

@@ -17,7 +17,7 @@ class CacheAuditTest {
     private final Rows rows = new Rows(store, 0, new RowMemory(1 << 20), Rules.ALL);
 
     private static RowKey key(int number) {
-        return new RowKey(new byte[] {RowKey.ELEMENT_SPACE, (byte) number});
+        return Key.of(new byte[0]).element(1, new byte[] {(byte) number});
     }
 
     @BeforeEach
@@ -40,7 +40,7 @@ class CacheAuditTest {
 
     @Test
     void rowsByRank() {
-        assertThat(rows.readCached(ALL.from(), ALL.to(), 1, 1, row -> row.key(1)[0], _ -> {}))
+        assertThat(rows.readCached(ALL.from(), ALL.to(), 1, 1, row -> row.key(Key.ELEMENT_PREFIX)[0], _ -> {}))
                 .containsExactly((byte) 3);
         store.rows(0).remove(key(1));
         assertThatIllegalStateException()
@@ -53,6 +53,12 @@ class CacheAuditTest {
         assertThat(Objects.requireNonNull(rows.cachedRows(ALL)).rows()).hasSize(3);
         store.rows(0).put(key(3), new byte[] {2});
         assertThatIllegalStateException().isThrownBy(() -> rows.cachedRows(ALL)).withMessageContaining("outdated row");
+    }
+
+    @Test
+    void aSingleRowThatTheRangeLacks() {
+        store.rows(0).put(key(5), new byte[] {1});
+        assertThatIllegalStateException().isThrownBy(() -> rows.find(key(5))).withMessageContaining("0 rows instead");
     }
 
     @Test

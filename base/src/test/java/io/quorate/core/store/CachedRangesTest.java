@@ -217,14 +217,13 @@ class CachedRangesTest {
     }
 
     @Test
-    void aRangeThatNobodyReadsIsDropped() {
+    void aRangeThatIsOnlyWrittenIsDropped() {
         leaveTombstones(0, 500);
         write(put(7));
         run(transaction -> first(transaction, 0, KEYS, 500, _ -> {}));
-        for (int round = 0; round <= RangeCache.UNREAD_ROUNDS_MAX; round++) {
-            assertThat(memory.ranges().bytes()).isPositive();
-            memory.ranges().age(RangeCache.ROUND_CHANGES);
-        }
+        for (int i = 0; i < RangeSet.UNREAD_WRITES_MIN; i++) write(put(7));
+        assertThat(memory.ranges().bytes()).isPositive();
+        for (int i = 0; i < 10; i++) write(put(7));
         assertThat(memory.ranges().bytes()).isZero();
     }
 

@@ -63,6 +63,25 @@ class PackedRowsTest {
         assertAgreesFrom(FIRST);
     }
 
+    @Test
+    void rowsThatComeInOrderFillTheirLeaves() {
+        for (int i = 0; i < 20_000; i++) put(new byte[] {1, (byte) (i >> 8), (byte) i}, new byte[50]);
+        assertThat(rows.bytes()).isLessThan(20_000 * 90);
+        assertAgreesFrom(new byte[] {1, 7});
+        rows.remove(new byte[] {1, 40}, null);
+        model.tailMap(new byte[] {1, 40}).clear();
+        assertAgreesFrom(FIRST);
+    }
+
+    @Test
+    void aValueIsFoundOnlyIfItIsWhole() {
+        rows.put(new byte[] {1}, new byte[] {7}, 1);
+        rows.put(new byte[] {2}, new byte[] {7}, 2);
+        assertThat(rows.value(new byte[] {1})).containsExactly(7);
+        assertThat(rows.value(new byte[] {2})).isNull();
+        assertThat(rows.value(new byte[] {1, 0})).isSameAs(OrderedStore.ABSENT);
+    }
+
     private void put(byte[] key, byte[] value) {
         rows.put(key, value, value.length + 1);
         model.put(key, value);
@@ -82,7 +101,11 @@ class PackedRowsTest {
     private void assertAgreesFrom(byte[] key) {
         int rank = model.headMap(key).size();
         assertThat(rows.rank(key)).isEqualTo(rank);
-        PackedRows.Cursor cursor = rows.from(rank);
+        assertAgrees(rows.from(rank, FIRST), key);
+        assertAgrees(rows.from(key, FIRST), key);
+    }
+
+    private void assertAgrees(PackedRows.Cursor cursor, byte[] key) {
         for (Map.Entry<byte[], byte[]> expected : model.tailMap(key).entrySet()) {
             RowReader.Row row = cursor.next();
             boolean isEqual = Arrays.equals(row.key(0), expected.getKey())
@@ -92,5 +115,6 @@ class PackedRowsTest {
                     .as(() -> HexFormat.of().formatHex(expected.getKey()))
                     .isTrue();
         }
+        assertThat(cursor.hasNext()).isFalse();
     }
 }

@@ -157,6 +157,7 @@ class RowCacheTest {
         for (int partition = 0; partition < 1_000; partition++) {
             assertThat(cache.get(partition, key(1), NEWEST))
                     .usingRecursiveComparison()
+                    .ignoringFields("key.hash")
                     .isEqualTo(version(1, 10, partition));
         }
     }

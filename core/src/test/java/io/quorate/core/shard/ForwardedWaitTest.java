@@ -447,7 +447,9 @@ class ForwardedWaitTest {
     @Test
     void aRequestThatGaveWayToAClientOfAnotherNodeGoesOnWhenThatOneFindsNothing() {
         ClusterNode leader = cluster.node(1);
-        leader.connectPlain().say("ZADD {scores}large 1 a 2 " + "v".repeat(3_000));
+        cluster.lead(2, 2); // the leader that creates a set keeps it in memory
+        push("ZADD {scores}large 1 a 2 " + "v".repeat(3_000));
+        cluster.lead(3, 1);
         var waiting = waitingAt(2, "BZPOPMIN {scores} 0");
         leader.store.isWarm = false;
         leader.store.holdBack("scan");

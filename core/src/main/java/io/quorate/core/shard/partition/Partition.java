@@ -217,6 +217,11 @@ public final class Partition {
         return log.isServing() && !log.isPaused() && !isKept();
     }
 
+    /// Runs a task after the requests that wait now.
+    void inNextTurn(Runnable task) {
+        env.schedule(0, task);
+    }
+
     // ---- Transactions ----
 
     /// Begins a run of a request on the newest state, with the rows that were fetched for it. The time of the

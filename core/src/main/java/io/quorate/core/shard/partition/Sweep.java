@@ -3,6 +3,7 @@ package io.quorate.core.shard.partition;
 import io.quorate.core.commitlog.Room;
 import io.quorate.core.shard.env.Lifecycle;
 import io.quorate.core.shard.gc.SweepPlan;
+import io.quorate.core.store.Fetched;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyChanges;
 import io.quorate.core.store.KeyEvents;
@@ -90,8 +91,12 @@ public final class Sweep {
             keyspaceCounts.ran(transaction);
             announce(transaction.takeChanges(), transaction.events());
         }
+        boolean hasWaited = !reader.rows().equals(Fetched.NOTHING);
         reader.release();
-        goOn(plan.next(page, nowMillis));
+        Scan next = plan.next(page, nowMillis);
+        // Steps on cached rows would otherwise keep the turn until the sweep is over.
+        if (hasWaited || next == null) goOn(next);
+        else partition.inNextTurn(() -> goOn(next));
     }
 
     private static void announce(KeyChanges changes, KeyEvents events) {

@@ -77,6 +77,7 @@ public final class CommandSimulation {
             Rule.REPLAY_FROM_APPLIED,
             Rule.GENERATION_IS_NEW,
             Rule.LIVING_IS_NOT_SWEPT,
+            Rule.CACHE_FOLLOWS_WRITES,
             Rule.OVERWRITE_COUNTS_ONCE,
             Rule.FORWARDED_ONCE,
             Rule.UNCERTAIN_IS_NOT_REPEATED,
