@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -75,9 +76,11 @@ public final class Blocks {
         if (head.type() != Head.STRING || head.generation() == Head.NO_GENERATION) return head;
         var blocks = new Blocks(transaction, key, head);
         int length = blocks.length;
+        Function<Head.Filler, Head> made = filler -> Head.string(length, head.deadlineMillis(), filler);
+        if (blocks.areCached(0, length)) return made.apply((row, at) -> blocks.copyCached(0, length, row, at));
         // The blocks are read first: a read that has to be repeated must not have allocated the value.
         List<Element> found = blocks.inRows(0, length);
-        return Head.string(length, head.deadlineMillis(), (row, at) -> copy(found, 0, length, row, at));
+        return made.apply((row, at) -> copy(found, 0, length, row, at));
     }
 
     /// Length in bytes.
@@ -93,6 +96,11 @@ public final class Blocks {
         if (whole != null) {
             byte[] bytes = new byte[count];
             if (there > 0) System.arraycopy(whole, wholeAt + from, bytes, 0, there);
+            return bytes;
+        }
+        if (areCached(from, there)) {
+            byte[] bytes = new byte[count];
+            copyCached(from, there, bytes, 0);
             return bytes;
         }
         List<Element> found = inRows(from, there);
@@ -129,6 +137,33 @@ public final class Blocks {
         for (int i = 0; i < wordCount; i++) count += Long.bitCount((long) WORD.get(bytes, from + i * Long.BYTES));
         for (int at = from + wordCount * Long.BYTES; at < to; at++) count += Integer.bitCount(bytes[at] & 0xff);
         return count;
+    }
+
+    /// True if a range of bytes spans several blocks, which can be read without a fetch.
+    private boolean areCached(int from, int count) {
+        if (count <= BLOCK_BYTES) return false;
+        transaction.requireReadable(count);
+        return rows().cachedCount(name(from / BLOCK_BYTES), name((from + count - 1) / BLOCK_BYTES + 1)) >= 0;
+    }
+
+    /// Copies bytes straight from their rows.
+    private void copyCached(int from, int count, byte[] into, int at) {
+        int first = from / BLOCK_BYTES;
+        int end = (from + count - 1) / BLOCK_BYTES + 1;
+        long bytes = 0;
+        for (int copied : rows().range(name(first), name(end), end - first, row -> copy(row, from, count, into, at)))
+            bytes += copied;
+        transaction.countRead(count - bytes); // as in inRows
+    }
+
+    /// @return the number of bytes that the block has given
+    private static int copy(RowReader.Row block, int from, int count, byte[] into, int at) {
+        int start = index(block.keyBytes(), block.keyFrom() + Key.ELEMENT_PREFIX) * BLOCK_BYTES;
+        int begin = Math.max(from, start);
+        int length = Math.min(from + count, start + block.valueLength()) - begin;
+        if (length <= 0) return 0;
+        System.arraycopy(block.valueBytes(), block.valueFrom() + begin - start, into, at + begin - from, length);
+        return length;
     }
 
     /// The blocks that overlap a range of bytes.

@@ -147,7 +147,9 @@ record ElementRows(Transaction transaction, Key key, long generation) {
         RowKey from = key.element(generation, place);
         RowKey row = transaction.signposts().from(from);
         if (row == null || !isOurs(row)) return null;
-        byte[] value = transaction.row(row).orElse(null);
+        // A single read would put the row into the row cache, which every later write of its kind would have to update.
+        List<byte[]> cached = transaction.readCached(row, new RowKey(behind(row.bytes())), 0, 1, RowReader.Row::value);
+        byte[] value = cached == null ? transaction.row(row).orElse(null) : cached.isEmpty() ? null : cached.getFirst();
         if (value != null) return element(row, value);
         transaction.signposts().remove(row);
         return null;

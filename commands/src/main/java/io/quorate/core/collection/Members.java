@@ -275,7 +275,14 @@ public final class Members {
         boolean wasHidden = isHidden(name);
         byte[] value = stored(name);
         if (value == null) return false;
-        head.change(-1, -(name.length + (long) value.length));
+        remove(new Member(name, value));
+        return !wasHidden;
+    }
+
+    /// Removes a member that was just read, without looking for it.
+    public void remove(Member member) {
+        byte[] name = member.name();
+        head.change(-1, -(name.length + (long) member.value().length));
         if (few == null) {
             rows().remove(element(name));
         } else {
@@ -283,7 +290,6 @@ public final class Members {
             few.remove(index, index + 1);
         }
         if (times != null) times.set(name, FieldTimes.NEVER);
-        return !wasHidden;
     }
 
     /// Removes many names. Each row is read once, and missing rows are fetched together.
@@ -390,6 +396,8 @@ public final class Members {
     public Member draw(long random, long choice) {
         int drawn = (int) Math.min(count() / DRAWN_SHARE, DRAWN_MAX);
         if (few != null || drawn < PICKED_FROM) return any(random, choice);
+        Member cached = cachedAny(choice);
+        if (cached != null) return cached;
         Element left = rows().drawn(choice);
         if (left != null) return member(left);
         List<Element> near = near(random, drawn);

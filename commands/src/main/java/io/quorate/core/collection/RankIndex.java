@@ -39,6 +39,9 @@ final class RankIndex {
     static final byte[] BUCKETS = {3};
 
     private static final byte[] GROUPS = {4};
+    /// The end of all levels.
+    static final byte[] BEHIND_GROUPS = {5};
+
     /// The end of the order: no score is that high.
     private static final byte[] END = Scored.bytes(-1);
 
@@ -88,7 +91,11 @@ final class RankIndex {
         }
 
         Span withLess(byte[] newFirst) {
-            return new Span(newFirst, upper, count - 1, parts, narrow);
+            return withLess(1, newFirst);
+        }
+
+        Span withLess(int fewer, byte[] newFirst) {
+            return new Span(newFirst, upper, count - fewer, parts, narrow);
         }
 
         Span withNarrow() {
@@ -278,6 +285,24 @@ final class RankIndex {
         }
     }
 
+    /// Counts the removal of successive elements, whose own rows are still there, if their bucket keeps others.
+    ///
+    /// @return false if nothing was done
+    boolean tryRemove(byte[] lowest, byte[] highest, int count) {
+        Span bucket = containing(BUCKETS, lowest);
+        if (bucket.count() <= count || Arrays.compareUnsigned(highest, bucket.upper()) > 0) return false;
+        Span group = containing(GROUPS, lowest);
+        boolean beganGroup = Arrays.equals(lowest, group.first());
+        byte[] behind = in(ELEMENTS, ElementRows.behind(highest));
+        if (beganGroup) rows.readAhead(behind, behindLevel(ELEMENTS));
+        byte[] first = Arrays.equals(lowest, bucket.first())
+                ? rows.range(behind, behindLevel(ELEMENTS), 1, RankIndex::order).getFirst()
+                : bucket.first();
+        put(BUCKETS, bucket.withLess(count, first));
+        put(GROUPS, group.withLess(count, beganGroup ? first : group.first()));
+        return true;
+    }
+
     /// The first element of a group whose first bucket is now empty; no bytes if the group has no elements.
     private byte[] firstBehind(Span bucket, Span group) {
         return group.count() == 1
@@ -409,6 +434,8 @@ final class RankIndex {
 
     /// The range that contains a place: the first one that ends at or behind it.
     private Span containing(byte[] level, byte[] order) {
+        List<Span> cached = rows.cached(in(level, order), behindLevel(level), 0, 1, RankIndex::span);
+        if (cached != null && !cached.isEmpty()) return cached.getFirst();
         Element known = rows.signpost(in(level, order));
         if (known != null && known.key()[0] == level[0]) {
             Span span = span(known);
@@ -441,9 +468,15 @@ final class RankIndex {
     }
 
     private static Span span(Element element) {
-        var source = new ByteSource(element.value());
-        return new Span(
-                source.getSized(), out(element.key()), source.getVarint(), source.getVarint(), source.getVarint());
+        return span(out(element.key()), new ByteSource(element.value()));
+    }
+
+    private static Span span(RowReader.Row row) {
+        return span(order(row), new ByteSource(row.valueBytes(), row.valueFrom(), row.valueLength()));
+    }
+
+    private static Span span(byte[] upper, ByteSource source) {
+        return new Span(source.getSized(), upper, source.getVarint(), source.getVarint(), source.getVarint());
     }
 
     private static byte[] behindLevel(byte[] level) {

@@ -355,16 +355,39 @@ public final class Ranking implements Ranked {
     }
 
     private void drop(Scored scored) {
-        countRemoved(scored);
         if (few != null) {
             int rank = few.indexOf(scored.member());
             few.remove(rank, rank + 1);
+            countRemoved(scored);
             return;
         }
-        byte[] order = scored.order();
+        erase(scored);
+        index().removed(scored.order());
+    }
+
+    /// Deletes the rows of a member, but leaves the ranks as they are.
+    private void erase(Scored scored) {
+        countRemoved(scored);
         rows().remove(Places.element(MEMBERS, scored.member()));
-        rows().remove(ElementRows.join(RankIndex.ELEMENTS, order));
-        index().removed(order);
+        rows().remove(ElementRows.join(RankIndex.ELEMENTS, scored.order()));
+    }
+
+    /// Removes the members of some ranks, and returns them in order. Parameters as of [#range].
+    public List<Scored> take(long from, long to) {
+        List<Scored> taken = range(from, to);
+        if (taken.isEmpty()) return taken;
+        if (few != null) {
+            few.remove((int) from, (int) to);
+            taken.forEach(this::countRemoved);
+        } else if (index().tryRemove(taken.getFirst().order(), taken.getLast().order(), taken.size())) {
+            taken.forEach(this::erase);
+        } else if (taken.size() < MANY_MIN) {
+            taken.forEach(this::drop);
+        } else {
+            new RankChanges(index(), countedTogetherMax).carryOut(ordersOf(taken), List.of());
+            taken.forEach(this::erase);
+        }
+        return taken;
     }
 
     // ---- Ranks ----
@@ -384,7 +407,7 @@ public final class Ranking implements Ranked {
     /// Has the order of a set whose ranks are often asked for cached, piece by piece.
     private void fill() {
         byte[] first = ElementRows.join(RankIndex.ELEMENTS, index().first());
-        rows().fill(RankIndex.ELEMENTS, first, RankIndex.BUCKETS, head.extent());
+        rows().fill(RankIndex.ELEMENTS, first, RankIndex.BEHIND_GROUPS, head.extent());
     }
 
     /// Members in order.

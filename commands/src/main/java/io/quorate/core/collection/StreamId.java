@@ -86,6 +86,7 @@ public record StreamId(long millis, long sequence) implements Comparable<StreamI
     /// The id as clients know it.
     @Override
     public String toString() {
+        if (millis >= 0 && sequence >= 0) return millis + "-" + sequence; // one string instead of three
         return Long.toUnsignedString(millis) + "-" + Long.toUnsignedString(sequence);
     }
 }

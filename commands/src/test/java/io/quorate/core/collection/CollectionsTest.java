@@ -315,6 +315,49 @@ class CollectionsTest {
         }
     }
 
+    /// Runs of members are taken from the ends and the middle: within a bucket, over several, and many at once.
+    @ParameterizedTest
+    @ValueSource(ints = {4, 16, 512})
+    void membersAreTakenByTheirRanks(int countedTogetherMax) {
+        var random = new SplittableRandom(countedTogetherMax);
+        var shelf = new Shelf();
+        List<Scored> order = new ArrayList<>();
+        for (int i = 0; i < 1_500; i++) order.add(new Scored(bytes("name" + i), random.nextInt(300)));
+        shelf.run((transaction, head) -> {
+            var ranking = new Ranking(transaction, shelf.key(), head, countedTogetherMax);
+            order.forEach(scored -> ranking.put(scored.member(), scored.score()));
+            ranking.save();
+            return true;
+        });
+        Collections.sort(order);
+        while (!order.isEmpty()) {
+            int count = Math.min(order.size(), random.nextInt(10) == 0 ? 40 : random.nextInt(6));
+            int from = Math.clamp(random.nextInt(-order.size(), 2 * order.size()), 0, order.size() - count);
+            List<Scored> taken = shelf.run((transaction, head) -> {
+                var ranking = new Ranking(transaction, shelf.key(), head, countedTogetherMax);
+                List<Scored> found = ranking.take(from, from + count);
+                ranking.save();
+                return found;
+            });
+            assertThat(texts(taken)).isEqualTo(texts(order.subList(from, from + count)));
+            order.subList(from, from + count).clear();
+            shelf.run((transaction, head) -> {
+                var ranking = new Ranking(transaction, shelf.key(), head, countedTogetherMax);
+                assertThat(ranking.count()).isEqualTo(order.size());
+                for (Scored gone : taken)
+                    assertThat(ranking.score(gone.member())).isNull();
+                // The index is asked itself, because the cached order would hide its counts.
+                boolean hasIndex = head != null && head.generation() != Head.NO_GENERATION;
+                for (int rank = 0; hasIndex && rank < order.size(); rank += 1 + order.size() / 7) {
+                    byte[] place = order.get(rank).order();
+                    assertThat(ranking.index().countBelow(place, order.size())).isEqualTo(rank);
+                    assertThat(ranking.index().at(rank)).isEqualTo(place);
+                }
+                return true;
+            });
+        }
+    }
+
     private static List<String> texts(List<Scored> all) {
         return all.stream().map(one -> text(one.member()) + " " + one.score()).toList();
     }

@@ -247,10 +247,10 @@ public final class Sets {
         if (execution.count() == 2) {
             Members members = toWrite(execution, execution.key(1));
             if (members.count() == 0) return Reply.NULL;
-            byte[] name = members.draw(execution.random(), execution.random()).name();
-            members.remove(name);
+            Members.Member drawn = members.draw(execution.random(), execution.random());
+            members.remove(drawn);
             members.save();
-            return Reply.bulk(name);
+            return Reply.bulk(drawn.name());
         }
         long count = Numbers.positive(execution, 2);
         Members members = toWrite(execution, execution.key(1));
@@ -258,7 +258,7 @@ public final class Sets {
         if (picked.size() == members.count()) {
             if (!picked.isEmpty()) execution.transaction().remove(execution.key(1));
         } else {
-            members.removeAll(names(picked));
+            for (Members.Member member : picked) members.remove(member);
             members.save();
         }
         return reply(picked);

@@ -162,9 +162,7 @@ public final class SortedSetRanges {
                 Filling<Scored> kept = Filling.of(key, Ranking.SHAPE, others);
                 return Building.ofKept(execution, limits, this, kept, Reply.integer(count));
             } else {
-                List<Scored> members = ranking.range(range.from(), range.to());
-                ranking.require(members.stream().map(Scored::member).toList());
-                for (Scored scored : members) ranking.remove(scored.member());
+                var _ = ranking.take(range.from(), range.to());
                 ranking.save();
             }
             return Reply.integer(count);

@@ -38,7 +38,6 @@ import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -276,9 +275,9 @@ public final class SortedSets {
     static List<Scored> take(Ranking ranking, boolean isLowest, long count) {
         long size = ranking.count();
         long taken = Math.min(count, size);
-        List<Scored> popped = new ArrayList<>(isLowest ? ranking.range(0, taken) : ranking.range(size - taken, size));
-        if (!isLowest) Collections.reverse(popped);
-        ranking.removeAll(popped.stream().map(Scored::member).toList());
+        List<Scored> popped = isLowest
+                ? ranking.take(0, taken)
+                : ranking.take(size - taken, size).reversed();
         ranking.save();
         return popped;
     }
