@@ -36,7 +36,7 @@ public final class CommandTable {
         int mask = byBytes.length - 1;
         for (int slot = hash & mask; ; slot = slot + 1 & mask) {
             Command command = byBytes[slot];
-            if (command == null || isNamed(command.name(), name)) return command;
+            if (command == null || isNamed(command.name(), 0, name)) return command;
         }
     }
 
@@ -44,7 +44,7 @@ public final class CommandTable {
     public static Command resolve(Command command, byte[][] arguments) {
         if (command.subcommands().isEmpty() || arguments.length < 2) return command;
         for (Command sub : command.subcommands()) {
-            if (isNamed(sub.name().substring(command.name().length() + 1), arguments[1])) return sub;
+            if (isNamed(sub.name(), command.name().length() + 1, arguments[1])) return sub;
         }
         return command;
     }
@@ -75,9 +75,9 @@ public final class CommandTable {
         return all;
     }
 
-    private static boolean isNamed(String name, byte[] bytes) {
-        if (name.length() != bytes.length) return false;
-        for (int i = 0; i < bytes.length; i++) if (name.charAt(i) != lower(bytes[i])) return false;
+    private static boolean isNamed(String name, int from, byte[] bytes) {
+        if (name.length() - from != bytes.length) return false;
+        for (int i = 0; i < bytes.length; i++) if (name.charAt(from + i) != lower(bytes[i])) return false;
         return true;
     }
 

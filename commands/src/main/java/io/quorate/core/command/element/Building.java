@@ -33,6 +33,9 @@ public final class Building implements Continuation {
     /// until it has read or written the rows of this many.
     private static final int FIRST_PIECES = 4;
 
+    /// Within one partition, the first piece takes further steps while it has done less than this part of a piece. So a
+    /// union of small sets is one transaction.
+    private static final int SMALL_STEPS = 4;
     /// A `MULTI` or a script runs again for each value that is built in pieces. So it builds a value whole, unless the
     /// command's keys have the elements of this many.
     private static final int WHOLE_PIECES = 50;
@@ -106,7 +109,8 @@ public final class Building implements Continuation {
         }
         if (!mayBeAlone || limits.areForOneTurn() || !transaction.takesPieces())
             return new Building(body, plan, before, Integer.MAX_VALUE).goOn(execution, Long.MAX_VALUE);
-        if (!transaction.spansPartitions()) return new Building(body, plan, before, countMax).goOn(execution, 0);
+        if (!transaction.spansPartitions())
+            return new Building(body, plan, before, countMax).goOn(execution, countMax / SMALL_STEPS);
         countMax = transaction.rules().limit(countMax, 1);
         return new Building(body, plan, before, countMax).goOn(execution, (long) FIRST_PIECES * countMax);
     }

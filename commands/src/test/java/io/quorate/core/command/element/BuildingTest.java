@@ -72,7 +72,7 @@ class BuildingTest {
         "RENAME list to, LRANGE to 0 -1",
         "RENAMENX ranking to, ZRANGE to 0 -1 WITHSCORES",
         "LTRIM list 5 -140, LRANGE list 0 -1",
-        "LTRIM list 200 210, LRANGE list 0 -1",
+        "LTRIM list 200 280, LRANGE list 0 -1",
         "LREM list 0 30, LRANGE list 0 -1",
         "LREM list -1 140, LRANGE list 0 -1",
         "LINSERT list BEFORE 130 new, LRANGE list 0 -1",
