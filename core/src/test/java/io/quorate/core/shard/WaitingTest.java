@@ -72,7 +72,11 @@ class WaitingTest {
             case IDLE_TIMES -> {
                 Node node = Node.serving();
                 node.given("SET a 1");
-                yield waiting(node, after(node, reason, node.connect().say("OBJECT IDLETIME a")));
+                // Alone, the command would find its answer at once.
+                Node.Session client = node.connect().say("MULTI").say("OBJECT IDLETIME a");
+                node.rest();
+                client.heard().clear();
+                yield waiting(node, after(node, reason, client.say("EXEC")));
             }
             case LEADER -> {
                 var cluster = new ShardCluster(Rules.ALL).lead(1, 1);

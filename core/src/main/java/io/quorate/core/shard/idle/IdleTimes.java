@@ -102,10 +102,16 @@ public final class IdleTimes implements PeerService {
         calls = new PeerCalls<>(self.start(), shard.env(), SECOND, SECOND / 4);
     }
 
-    /// Gives a run the idle times that the request's earlier runs have missed.
+    /// Gives a run the idle times that the request's earlier runs have missed. On a shard that has nobody to ask, a
+    /// plain
+    /// `OBJECT IDLETIME` misses none.
     public void prepare(Request request, Transaction run) {
         Found found = request.find(FOUND);
         if (found != null) run.keyUses().know(found.seconds);
+        if (!request.command().name().equals("object|idletime")) return;
+        if (!others.get().isEmpty() || !known.isEmpty() || !awayNanos.isEmpty()) return;
+        uses.advance(shard.env().monotonicNanos());
+        run.keyUses().knowFrom(key -> uses.idleSeconds(key, Long.MAX_VALUE));
     }
 
     /// Notes the uses of a run, or drops the run if it has missed idle times.

@@ -216,6 +216,7 @@ public final class Scheduler {
     }
 
     private void become(Connection connection, @Nullable WaitReason reason) {
+        if (connection.waitsFor == reason) return;
         if (connection.waitsFor != null) counts.merge(connection.waitsFor, -1, Integer::sum);
         if (reason != null) counts.merge(reason, 1, Integer::sum);
         connection.waitsFor = reason;

@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 final class StandaloneLog implements AcknowledgingLog {
     /// The only epoch, since no other node ever leads.
     static final long EPOCH = 1;
+    /// Writes that take about as long to run as a sync does.
+    private static final int EARLY_SYNC_WRITES = 128;
+
     /// Stands for this node in receipts.
     private static final NodeId SELF = new NodeId(0);
 
@@ -46,6 +49,8 @@ final class StandaloneLog implements AcknowledgingLog {
     private final Rules rules;
     private final WriteSamples samples;
     private boolean isTurnEndScheduled;
+    /// Requests of this turn that wait for the sync of their writes.
+    private int turnWriteCount;
 
     private record Awaited(long lsn, Consumer<@Nullable Acknowledged> then) {}
 
@@ -88,6 +93,7 @@ final class StandaloneLog implements AcknowledgingLog {
     }
 
     private void endTurn() {
+        turnWriteCount = 0;
         isTurnEndScheduled = false;
         if (lifecycle.isServing()) log.endTurn();
     }
@@ -117,6 +123,8 @@ final class StandaloneLog implements AcknowledgingLog {
             held.got(receipt, Receipts.isWanted(request));
         }
         if (done > 0) samples.carriedOut(target, done, env::monotonicNanos);
+        // The disk syncs the first part of a long turn while the shard runs the rest.
+        if (done > 0 && target.demand().isSynced() && ++turnWriteCount % EARLY_SYNC_WRITES == 0) log.endTurn();
         replies.answer(held, target.demand().isSynced());
     }
 
