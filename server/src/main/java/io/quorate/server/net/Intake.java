@@ -1,13 +1,13 @@
 package io.quorate.server.net;
 
 import io.netty.buffer.ByteBuf;
+import io.quorate.core.command.Execution;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.request.Connection;
 import io.quorate.server.resp.Input;
 import io.quorate.server.resp.ParsedAhead;
 import io.quorate.server.resp.ProtocolException;
 import io.quorate.server.resp.RequestDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 /// A client's input: cuts requests out of the bytes from its socket, and passes them to the shard while there is room
 /// for more.
 final class Intake {
-    private static final String QUIT = "quit";
 
     private final Clients clients;
     private final Shard shard;
@@ -134,7 +133,7 @@ final class Intake {
     }
 
     private static boolean isQuit(byte[] name) {
-        return name.length == QUIT.length() && QUIT.equalsIgnoreCase(new String(name, StandardCharsets.ISO_8859_1));
+        return Execution.says(name, "QUIT");
     }
 
     /// Carries out the request that `CLIENT PAUSE` or failed logins have held back, if that is allowed now.

@@ -22,6 +22,10 @@ final class PipelineKeys implements Input.Words {
         count = 0;
         database = itsDatabase;
         if (first.length > 1) show(first[1], 0, first[1].length);
+        // A pipeline that begins with one key twice is usually about that key alone.
+        input.peek(1, this);
+        if (count == 2 && hashes[0] == hashes[1]) return;
+        count = Math.min(count, first.length > 1 ? 1 : 0);
         input.peek(REQUESTS_MAX - 1, this);
         if (count > 1) shard.expect(hashes, count);
     }

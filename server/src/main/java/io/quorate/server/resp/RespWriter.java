@@ -8,6 +8,9 @@ import java.nio.charset.StandardCharsets;
 /// Short parts are gathered in an array of the thread, because each call of a buffer costs more than such a part does.
 /// So a writer must be [flushed][#flush] before its thread uses another one.
 final class RespWriter {
+    /// Digits of the largest `long`.
+    private static final int DIGITS_MAX = 19;
+
     private static final int ARRAY_BYTES = 8 * 1024;
 
     /// Longer parts go straight into the buffer.
@@ -100,10 +103,13 @@ final class RespWriter {
         int at = size + length;
         // Counts below zero, because the smallest long has no positive counterpart.
         long rest = number < 0 ? number : -number;
-        do {
-            array[--at] = (byte) ('0' - rest % 10);
-            rest /= 10;
-        } while (rest != 0);
+        for (; rest <= -100; rest /= 100) {
+            int two = (int) -(rest % 100);
+            array[--at] = (byte) ('0' + two % 10);
+            array[--at] = (byte) ('0' + two / 10);
+        }
+        array[--at] = (byte) ('0' - rest % 10);
+        if (rest <= -10) array[at - 1] = (byte) ('0' - rest / 10);
         if (number < 0) array[size] = '-';
         size += length;
         lineEnd();
@@ -112,8 +118,9 @@ final class RespWriter {
     /// Number of characters of a number, with its sign.
     private static int length(long number) {
         if (0 <= number && number < 100) return number < 10 ? 1 : 2;
-        int length = number < 0 ? 2 : 1;
-        for (long rest = number / 10; rest != 0; rest /= 10) length++;
-        return length;
+        long rest = number < 0 ? number : -number;
+        int digits = 1;
+        for (long bound = -10; digits < DIGITS_MAX && rest <= bound; bound *= 10) digits++;
+        return number < 0 ? digits + 1 : digits;
     }
 }
