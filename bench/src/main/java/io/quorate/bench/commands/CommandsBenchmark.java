@@ -55,10 +55,12 @@ public final class CommandsBenchmark implements Benchmark {
     /// Elements for the warm-up of a large row: enough for the code of large values, and quick to copy.
     private static final int WARM_UP_SIZE = 2_000;
 
-    /// The errors by which a peer says that it lacks a command. Kvrocks also lacks options.
+    /// The errors by which a peer says that it lacks a command. Kvrocks also lacks options, and sorts only short
+    /// values.
     private static final Map<String, String> LACKING = Map.of(
             REDIS, "unknown command",
-            KVROCKS, "unknown command|subcommand must be|wrong number of arguments|syntax error|Not implemented");
+            KVROCKS,
+                    "unknown command|subcommand must be|wrong number of arguments|syntax error|Not implemented|SORT_LENGTH_LIMIT");
 
     /// @param stores some of `quorate`, `cluster`, `redis` and `kvrocks`; the first of this order is judged
     /// @param elements of a large collection
@@ -214,7 +216,7 @@ public final class CommandsBenchmark implements Benchmark {
                     "warming up " + store.getKey() + " for " + setup.warmUp().toSeconds() + " s");
             for (Row row : rows) {
                 long began = System.nanoTime();
-                try (var trial = new Trial(row.at(Math.min(row.size(), WARM_UP_SIZE)), store.getValue())) {
+                try (var trial = new Trial(row.at(Math.min(row.size(), WARM_UP_SIZE)), store.getValue(), List.of())) {
                     do trial.step(each.dividedBy(4));
                     while (System.nanoTime() - began < each.toNanos());
                 }
@@ -238,12 +240,15 @@ public final class CommandsBenchmark implements Benchmark {
         try {
             for (Map.Entry<String, Originals> store : stores.entrySet()) {
                 String name = store.getKey();
-                var trial = new Trial(row, store.getValue());
+                var trial = new Trial(row, store.getValue(), serversOf(name));
                 trials.put(name, trial);
                 long began = System.nanoTime();
                 trial.step(window);
                 probes = probes.plusNanos(System.nanoTime() - began);
-                if (!lacks(name, row, trial)) continue;
+                if (!lacks(name, row, trial)) {
+                    if (!isPeer(name)) trial.warmUp(window);
+                    continue;
+                }
                 lacking.computeIfAbsent(name, _ -> new TreeSet<>()).add(row.example());
                 trials.remove(name);
                 trial.close();
@@ -253,10 +258,10 @@ public final class CommandsBenchmark implements Benchmark {
                         TENTH,
                         new Trial(
                                 row.at(row.size() / 10),
-                                stores.values().iterator().next()));
-            // Writing a large copy, and deleting that of the row before, goes on in the background.
-            if (row.keys() == Row.Keys.REFILLED)
-                Calm.await(servers.values().stream().flatMap(List::stream).toList());
+                                stores.values().iterator().next(),
+                                serversOf(stores.keySet().iterator().next())));
+            // The row before, and the copies for this one, leave work in the background. So does code that is new.
+            Calm.awaitBriefly(servers.values().stream().flatMap(List::stream).toList());
             Rounds.Window<Map.Entry<String, Trial>, Sample, IOException> turn = (side, _) -> {
                 if (window.compareTo(CALM_WINDOW) >= 0) Calm.await(serversBeside(side.getKey()));
                 return side.getValue().window(window);
@@ -283,6 +288,10 @@ public final class CommandsBenchmark implements Benchmark {
         return errors != null
                 && trial.errors().keySet().stream()
                         .anyMatch(Pattern.compile(errors).asPredicate());
+    }
+
+    private List<ServerProcess> serversOf(String store) {
+        return servers.getOrDefault(store, List.of());
     }
 
     private List<ServerProcess> serversBeside(String store) {

@@ -2,8 +2,10 @@ package io.quorate.bench.commands;
 
 import io.quorate.bench.commands.Originals.Original;
 import io.quorate.bench.commands.Row.Keys;
+import io.quorate.bench.figures.Calm;
 import io.quorate.bench.figures.Sample;
 import io.quorate.bench.load.Batches;
+import io.quorate.bench.peer.ServerProcess;
 import io.quorate.server.client.RespClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,8 +22,12 @@ final class Trial implements AutoCloseable {
     /// Most that a batch exceeds the one before it, whose time may have been too short to tell much.
     private static final int GROWTH_MAX = 16;
 
+    private static final int WARM_UP_REQUESTS = 10_000;
+    private static final long WARM_UP_NANOS_MAX = 500_000_000;
+
     private final Row row;
     private final Originals store;
+    private final List<ServerProcess> resting;
     private final Batches timed;
 
     /// Null unless the row needs fresh copies.
@@ -42,12 +48,14 @@ final class Trial implements AutoCloseable {
     /// Requests since the last refill.
     private long uses;
 
-    Trial(Row row, Originals store) throws IOException {
-        this(row, store, CONNECTIONS);
+    /// @param resting the servers that must have finished with a large copy before it is used
+    Trial(Row row, Originals store, List<ServerProcess> resting) throws IOException {
+        this(row, store, resting, CONNECTIONS);
     }
 
-    Trial(Row row, Originals store, int connections) throws IOException {
+    Trial(Row row, Originals store, List<ServerProcess> resting, int connections) throws IOException {
         this.row = row;
+        this.resting = resting;
         this.store = store;
         // Each row begins elsewhere on a shared copy, or it would write what an earlier row has left there.
         next = row.keys() == Keys.SHARED ? Integer.toUnsignedLong(row.name().hashCode()) : 0;
@@ -88,6 +96,16 @@ final class Trial implements AutoCloseable {
                 : Long.MAX_VALUE;
     }
 
+    /// Sends enough requests for a store to cache the row's data, and to compile its code. A slow row sends fewer.
+    void warmUp(Duration window) throws IOException {
+        long began = System.nanoTime();
+        boolean isCostly = row.size() > Originals.SMALL && row.keys() == Keys.FRESH;
+        for (long sent = 0; !isCostly && sent < WARM_UP_REQUESTS && System.nanoTime() - began < WARM_UP_NANOS_MAX; ) {
+            sent += count;
+            step(window);
+        }
+    }
+
     /// Measures one window. Batches whose size was far from fitting it are only a warm-up.
     Sample window(Duration length) throws IOException {
         while (true) {
@@ -101,9 +119,13 @@ final class Trial implements AutoCloseable {
 
     /// Sends one batch, fits the next one to a window, and returns the time of the requests.
     Duration step(Duration window) throws IOException {
-        if (row.keys() == Keys.REFILLED && uses + count > usesMax()) copy();
+        if (row.keys() == Keys.REFILLED && uses + count > usesMax()) {
+            copy();
+            rest();
+        }
         long began = System.nanoTime();
         if (copies != null) copies.run(next, count);
+        if (copies != null && row.size() > Originals.SMALL) began += rest();
         Duration time = timed.run(next, count);
         if (copies != null && removal != null) removal.run(next, count);
         long fitting = Math.clamp(count * window.toNanos() / (System.nanoTime() - began), 1, countMax());
@@ -114,6 +136,15 @@ final class Trial implements AutoCloseable {
         isCountKnown = fitting <= count * GROWTH_MAX;
         count = Math.min(fitting, count * GROWTH_MAX);
         return time;
+    }
+
+    /// Waits until a copy is written, and the one before it is deleted: both go on in the background.
+    ///
+    /// @return the nanoseconds that it took
+    private long rest() throws IOException {
+        long began = System.nanoTime();
+        Calm.awaitBriefly(resting);
+        return System.nanoTime() - began;
     }
 
     /// The wrong replies so far, with their counts.

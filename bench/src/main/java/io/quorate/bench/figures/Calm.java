@@ -10,8 +10,10 @@ import java.util.Collection;
 public final class Calm {
     /// Time between two looks.
     private static final Duration STEP = Duration.ofMillis(500);
+    /// Processor time is counted in ticks of 10 ms. One of them does not matter in such a step.
+    private static final Duration BRIEF_STEP = Duration.ofMillis(60);
     /// A store may work for ever: then its neighbour is measured beside it, and the report says so.
-    private static final int STEPS_MAX = 60;
+    private static final Duration WAIT_MAX = Duration.ofSeconds(30);
     /// Processor time of all stores together that does not matter.
     private static final double CORES_MAX = 0.2;
 
@@ -26,11 +28,20 @@ public final class Calm {
     ///
     /// @param allowances multiple of the usual processor time that does not matter
     public static void await(Collection<ServerProcess> servers, int allowances) throws IOException {
+        await(servers, allowances, STEP);
+    }
+
+    /// As [#await(Collection)], for thousands of short windows: one short look suffices if the stores rest.
+    public static void awaitBriefly(Collection<ServerProcess> servers) throws IOException {
+        await(servers, 1, BRIEF_STEP);
+    }
+
+    private static void await(Collection<ServerProcess> servers, int allowances, Duration step) throws IOException {
         Duration before = cpuTime(servers);
-        for (int step = 0; step < STEPS_MAX && !servers.isEmpty(); step++) {
-            sleep(STEP);
+        for (long left = WAIT_MAX.dividedBy(step); left > 0 && !servers.isEmpty(); left--) {
+            sleep(step);
             Duration now = cpuTime(servers);
-            if (Sample.seconds(now.minus(before)) <= allowances * CORES_MAX * Sample.seconds(STEP)) return;
+            if (Sample.seconds(now.minus(before)) <= allowances * CORES_MAX * Sample.seconds(step)) return;
             before = now;
         }
     }

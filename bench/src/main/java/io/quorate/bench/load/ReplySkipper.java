@@ -154,10 +154,10 @@ final class ReplySkipper {
             lineBytes++;
             if (numeric) {
                 readDigit(next);
+            } else if (elementType == '-') {
+                keep(next); // an error may quote all of a large request
             } else if (lineBytes > LINE_BYTES_MAX) {
                 throw new ProtocolException("a line of more than " + LINE_BYTES_MAX + " bytes");
-            } else if (elementType == '-') {
-                keep(next);
             }
         }
     }

@@ -51,7 +51,7 @@ class CommandRowsTest {
         var store = new Originals(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), node.port())));
         Map<String, Map<String, Long>> errors = new TreeMap<>();
         for (Row row : rows) {
-            try (var trial = new Trial(row, store, 1)) {
+            try (var trial = new Trial(row, store, List.of(), 1)) {
                 for (int i = 0; i < (row.keys() == Row.Keys.REFILLED ? 12 : 2); i++) trial.step(Duration.ofHours(1));
                 if (!trial.errors().isEmpty()) errors.put(row.name(), trial.errors());
             }
