@@ -31,14 +31,10 @@ public final class CommonSubsequence {
         this.second = second;
         lengths = new int[(first.length + 1) * (second.length + 1)];
         for (int i = 1; i <= first.length; i++) {
-            int row = at(i, 0);
-            int above = at(i - 1, 0);
-            byte own = first[i - 1];
-            for (int j = 1, left = 0; j <= second.length; j++) {
-                // The length on the diagonal is at most one below the others, so no branch depends on the bytes.
-                int equal = ((own ^ second[j - 1]) & 0xff) - 1 >>> 31;
-                left = Math.max(left, Math.max(lengths[above + j], lengths[above + j - 1] + equal));
-                lengths[row + j] = left;
+            for (int j = 1; j <= second.length; j++) {
+                lengths[at(i, j)] = first[i - 1] == second[j - 1]
+                        ? lengths[at(i - 1, j - 1)] + 1
+                        : Math.max(lengths[at(i - 1, j)], lengths[at(i, j - 1)]);
             }
         }
     }
