@@ -260,6 +260,8 @@ public final class CommandsBenchmark implements Benchmark {
                                 row.at(row.size() / 10),
                                 stores.values().iterator().next(),
                                 serversOf(stores.keySet().iterator().next())));
+            Trial tenth = trials.get(TENTH);
+            if (tenth != null) tenth.warmUp(window);
             // The row before, and the copies for this one, leave work in the background. So does code that is new.
             Calm.awaitBriefly(servers.values().stream().flatMap(List::stream).toList());
             Rounds.Window<Map.Entry<String, Trial>, Sample, IOException> turn = (side, _) -> {
