@@ -57,7 +57,7 @@ public final class KeyUses {
         seconds = new TreeMap<>(before);
     }
 
-    /// Has idle times found at once, where no other shard has to be asked.
+    /// Sets the source of idle times on a shard without peers. No key is then [#unknown].
     ///
     /// @param source gives the seconds for a key
     public void knowFrom(IntToLongFunction source) {

@@ -198,7 +198,7 @@ final class PackedRows {
         private final RowReader.Row row;
         private PackedLeaf leaf = NO_ROWS;
         private int index;
-        /// The next row is so many behind the first one from this key on.
+        /// Number of rows between the key [#first] and the next row.
         private int passed;
 
         private byte[] first;

@@ -29,7 +29,7 @@ final class RangeSet {
     /// Most rows that a read compares with its end, which spares it two ranks.
     private static final int COMPARED_MAX = 16;
 
-    /// What became of a written row.
+    /// The place of a written row.
     enum Written {
         /// The row lies in no range.
         OUTSIDE,
@@ -234,7 +234,7 @@ final class RangeSet {
         return key.bytes().length > prefix.length ? 1L << key.bytes()[prefix.length] : 1;
     }
 
-    /// Has the rows be the first to go when memory is short.
+    /// Marks the ranges as buried: a crowded cache drops them first.
     void bury() {
         for (Range range : ranges.values()) range.isBuried = true;
     }

@@ -356,7 +356,6 @@ public final class Rows {
         boolean hasWrittenRows = false;
         boolean hasBurials = false;
         for (WriteSet.Change change : writeSet.changes()) {
-
             switch (change) {
                 case WriteSet.Change.OfRow row -> {
                     hasWrittenRows = true;

@@ -102,9 +102,8 @@ public final class IdleTimes implements PeerService {
         calls = new PeerCalls<>(self.start(), shard.env(), SECOND, SECOND / 4);
     }
 
-    /// Gives a run the idle times that the request's earlier runs have missed. On a shard that has nobody to ask, a
-    /// plain
-    /// `OBJECT IDLETIME` misses none.
+    /// Gives a run the idle times that the request's earlier runs have missed. A shard without peers answers a
+    /// plain `OBJECT IDLETIME` at once.
     public void prepare(Request request, Transaction run) {
         Found found = request.find(FOUND);
         if (found != null) run.keyUses().know(found.seconds);
