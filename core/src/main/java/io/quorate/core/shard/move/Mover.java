@@ -148,8 +148,8 @@ final class Mover {
         Outgoing ended = Objects.requireNonNull(outgoing);
         outgoing = null;
         plan = null;
-        if (!ended.isProposed() && outcome != Outgoing.Outcome.TARGET_BUSY)
-            moves.send(target, new MoveMessage.Cancel(ended.move));
+        // A target that was busy may have taken a repetition of the first piece since.
+        if (!ended.isProposed()) moves.send(target, new MoveMessage.Cancel(ended.move));
         if (outcome == Outgoing.Outcome.TARGET_BUSY)
             empty.isBusy(ended.move.target().partition());
         boolean isMade = lead.hasMade(ended.move);

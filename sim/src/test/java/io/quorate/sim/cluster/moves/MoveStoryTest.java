@@ -93,6 +93,25 @@ class MoveStoryTest {
     }
 
     @Test
+    void aTargetOfManySourcesDoesNotWaitForOneThatItHasTurnedAway() {
+        for (int i = 10; i < 26; i++) callers.insist("TABLE", "SPLIT", "t", "t:" + i);
+        // On slow links the first piece is sent twice. It may find the target busy, and then free.
+        run.fleet().network().deliverWithin(SECOND / 1_000);
+        run.fleet().nodes().forEach(node -> run.fleet().network().distance(node.id(), SECOND / 25));
+        List<Long> changeNanos = new ArrayList<>();
+        run.onMetadata((_, _) -> changeNanos.add(run.nowNanos()));
+
+        callers.ask(callers.newClient(), "TABLE ALTER t partition=one", _ -> {});
+        await(() -> run.metadata().tables().find("t").orElseThrow().isRelocating());
+        await(() -> NodeCluster.isOpen(run, "t"));
+
+        assertThat(IntStream.range(1, changeNanos.size()).mapToLong(i -> changeNanos.get(i) - changeNanos.get(i - 1)))
+                .hasSizeGreaterThan(16)
+                .allMatch(pause -> pause < 5 * SECOND);
+        assertThat(Replies.number(callers.insist("DBSIZE"))).isEqualTo(KEYS);
+    }
+
+    @Test
     void keysThatOnlyGrowLeaveFullRangesBehind() {
         callers.insist("TABLE", "CREATE", "g", "partition=range", "split-bytes=400kib");
         for (int i = 10_000; i < 15_000; i++) {
