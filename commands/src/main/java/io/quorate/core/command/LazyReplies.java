@@ -1,16 +1,16 @@
 package io.quorate.core.command;
 
 import java.util.AbstractList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /// Elements of a reply that are created while they are sent, and whose size is known without them.
 public final class LazyReplies extends AbstractList<Reply> implements Reply.Weighed {
     private final int count;
     private final long bytes;
     private final IntFunction<Reply> elements;
+    private byte @Nullable [][] strings;
 
     /// @param bytes of all strings within the elements, and [ReplySize#OVERHEAD_BYTES] for each inner element
     /// @param elements gives an equal element each time, from data that never changes
@@ -22,33 +22,22 @@ public final class LazyReplies extends AbstractList<Reply> implements Reply.Weig
 
     /// Bulk strings.
     public static LazyReplies bulks(List<byte[]> values) {
+        byte[][] all = values.toArray(byte[][]::new);
         long bytes = 0;
-        for (byte[] value : values) bytes += value.length;
-        return new LazyReplies(values.size(), bytes, index -> Reply.bulk(values.get(index)));
+        for (byte[] value : all) bytes += value.length;
+        var replies = new LazyReplies(all.length, bytes, index -> Reply.bulk(all[index]));
+        replies.strings = all;
+        return replies;
+    }
+
+    /// The bytes of all elements if these are [#bulks], not to be changed; otherwise null.
+    public byte @Nullable [][] strings() {
+        return strings;
     }
 
     @Override
     public Reply get(int index) {
         return elements.apply(index);
-    }
-
-    /// Spares each element the checks and calls of the inherited iterator.
-    @Override
-    public Iterator<Reply> iterator() {
-        return new Iterator<>() {
-            private int next;
-
-            @Override
-            public boolean hasNext() {
-                return next < count;
-            }
-
-            @Override
-            public Reply next() {
-                if (next == count) throw new NoSuchElementException();
-                return elements.apply(next++);
-            }
-        };
     }
 
     @Override

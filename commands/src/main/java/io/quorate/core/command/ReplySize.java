@@ -15,6 +15,9 @@ public final class ReplySize {
 
     private static final int SAMPLES = 128;
 
+    /// Most elements that are copied out of their list, which may create them on demand.
+    public static final int COPIED_MAX = 128;
+
     private ReplySize() {}
 
     /// The size in bytes. Elements that share their bytes count whole.
@@ -49,7 +52,9 @@ public final class ReplySize {
             return sum / SAMPLES * elements.size();
         }
         long bytes = OVERHEAD_BYTES;
-        for (Reply element : elements) bytes += of(element);
+        // A loop over a list of unknown class makes two calls for each element.
+        if (elements.size() <= COPIED_MAX) for (Object element : elements.toArray()) bytes += of((Reply) element);
+        else for (Reply element : elements) bytes += of(element);
         return bytes;
     }
 }

@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.AbstractList;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,15 +26,10 @@ public final class ReplyEncoder {
     /// @param bytes see [ReplySize]
     private record Waiting(Reply reply, long bytes) {}
 
-    /// An array that is partly written. Its list may be slow to find an index, as that of `KEYS` is.
-    ///
-    /// @param outer the array of which this one is an element
-    private record Open(Iterator<Reply> rest, @Nullable Open outer) {}
-
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
     /// The innermost array that is partly written.
-    private @Nullable Open open;
+    private @Nullable OpenArray open;
 
     private int protocol = FIRST_PROTOCOL;
     /// True if the current reply is the last one of the connection.
@@ -118,15 +112,16 @@ public final class ReplyEncoder {
     }
 
     /// Writes elements of the innermost array, up to one that is not written whole.
-    private void writeElements(Open array, RespWriter out) {
-        while (array.rest().hasNext()) {
+    private void writeElements(OpenArray array, RespWriter out) {
+        array.writeStrings(out);
+        while (array.hasNext()) {
             if (out.room() <= 0) return;
-            Reply next = array.rest().next();
+            Reply next = array.next();
             if (writeWhole(next, out)) continue;
             begin(next, out);
             return;
         }
-        open = array.outer();
+        open = array.outer;
     }
 
     /// Writes the commonest replies, those that fit.
@@ -135,6 +130,8 @@ public final class ReplyEncoder {
     private boolean writeWhole(Reply reply, RespWriter out) {
         if (reply instanceof Reply.Bulk value && value.length() <= out.room()) {
             out.bulk(value.bytes(), value.offset(), value.length());
+        } else if (reply instanceof Reply.Int(long number)) {
+            out.header(':', number);
         } else if (reply instanceof Reply.Real real && RealText.isInteger(real.value())) {
             if (isThree()) out.header(',', (long) real.value());
             else out.bulk((long) real.value());
@@ -180,7 +177,7 @@ public final class ReplyEncoder {
                 else out.header(':', value ? 1 : 0);
             }
             case Reply.Verbatim verbatim -> beginVerbatim(verbatim, out);
-            case Reply.Sequence(List<Reply> replies) -> open = new Open(replies.iterator(), open);
+            case Reply.Sequence(List<Reply> replies) -> open = new OpenArray(replies, open);
             case Reply.Switching switching -> {
                 protocol = switching.protocol();
                 begin(switching.reply(), out);
@@ -226,7 +223,7 @@ public final class ReplyEncoder {
     private void beginElements(char type, int each, List<Reply> elements, RespWriter out) {
         int count = elements.size();
         out.header(type, count / each);
-        if (count > 0) open = new Open(elements.iterator(), open);
+        if (count > 0) open = new OpenArray(elements, open);
     }
 
     private void beginVerbatim(Reply.Verbatim verbatim, RespWriter out) {

@@ -13,6 +13,9 @@ final class RespWriter {
 
     private static final int ARRAY_BYTES = 8 * 1024;
 
+    /// Strings below this length, which are most, are written in one step.
+    private static final int SHORT_BYTES = 100;
+
     /// Longer parts go straight into the buffer.
     private static final int GATHERED_BYTES_MAX = 1024;
 
@@ -60,9 +63,23 @@ final class RespWriter {
     }
 
     void bulk(byte[] bytes, int offset, int length) {
-        header('$', length);
-        bytes(bytes, offset, length);
-        lineEnd();
+        if (length >= SHORT_BYTES) {
+            header('$', length);
+            bytes(bytes, offset, length);
+            lineEnd();
+            return;
+        }
+        ensure(length + "$99\r\n\r\n".length());
+        int at = size;
+        array[at++] = '$';
+        if (length >= 10) array[at++] = (byte) ('0' + length / 10);
+        array[at++] = (byte) ('0' + length % 10);
+        array[at++] = '\r';
+        array[at++] = '\n';
+        System.arraycopy(bytes, offset, array, at, length);
+        array[at + length] = '\r';
+        array[at + length + 1] = '\n';
+        size = at + length + 2;
     }
 
     /// @param text without line breaks
