@@ -109,6 +109,21 @@ public final class Blocks {
         return bytes;
     }
 
+    /// This string, or a copy of it if its blocks would have to be fetched. [#copy] then never fetches.
+    public Blocks resident() {
+        if (whole != null || areCached(0, length)) return this;
+        return new Blocks(transaction, key, Head.string(read(0, length)));
+    }
+
+    /// Fills an array with the bytes from an index on, and with zeros behind the end.
+    public void copy(int from, byte[] into) {
+        int there = Math.clamp(length - (long) from, 0, into.length);
+        Arrays.fill(into, whole == null ? 0 : there, into.length, (byte) 0);
+        if (there == 0) return;
+        if (whole == null) copyCached(from, there, into, 0);
+        else System.arraycopy(whole, wholeAt + from, into, 0, there);
+    }
+
     /// Number of bits that are set in some bytes, which are not copied.
     ///
     /// @param from at least 0, and `from + count` at most the length
@@ -221,7 +236,8 @@ public final class Blocks {
         int first = at / BLOCK_BYTES;
         int behind = (at + bytes.length + BLOCK_BYTES - 1) / BLOCK_BYTES;
         // A block that is overwritten completely need not be read.
-        require(IntStream.of(at, at + bytes.length - 1).filter(place -> !isWithin(place / BLOCK_BYTES, at, bytes)));
+        if (behind - first > 1)
+            require(IntStream.of(at, at + bytes.length - 1).filter(place -> !isWithin(place / BLOCK_BYTES, at, bytes)));
         for (int index = first; index < behind; index++) {
             int start = index * BLOCK_BYTES;
             int from = Math.max(at, start);

@@ -30,7 +30,6 @@ import io.quorate.core.geo.GeoCell;
 import io.quorate.core.geo.GeoPoint;
 import io.quorate.core.store.KeyEvents;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,8 +43,6 @@ public final class Geo {
     private static final String RESULTS = " [WITHCOORD] [WITHDIST] [WITHHASH] [COUNT count [ANY]] [ASC | DESC]";
     private static final String UNIT = "<M | KM | FT | MI>";
 
-    /// Most decimals of a coordinate: a double has no more that differ here.
-    private static final int COORDINATE_DECIMALS = 17;
     private static final int DISTANCE_DECIMALS = 4;
     private static final double DISTANCE_UNITS = 1e4;
     private static final OptionWords ADD_OPTIONS = OptionWords.leading(2, List.of("NX", "XX"), List.of("CH"));
@@ -253,7 +250,6 @@ public final class Geo {
     }
 
     private static Reply coordinate(double degrees) {
-        BigDecimal rounded = new BigDecimal(degrees).setScale(COORDINATE_DECIMALS, RoundingMode.HALF_EVEN);
-        return new Reply.Decimal(rounded.stripTrailingZeros().toPlainString());
+        return new Reply.Decimal(Degrees.text(degrees));
     }
 }

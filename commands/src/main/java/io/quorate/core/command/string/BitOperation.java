@@ -1,5 +1,6 @@
 package io.quorate.core.command.string;
 
+import io.quorate.core.collection.Blocks;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
@@ -21,6 +22,9 @@ enum BitOperation {
     /// In both.
     ANDOR;
 
+    /// Bytes that are combined at a time. They stay in the processor's first cache.
+    private static final int PIECE_BYTES = 8 << 10;
+
     /// @throws Refusal if there is no such operation, or it takes another number of values
     static BitOperation of(byte[] word, int valueCount) {
         for (BitOperation each : values()) {
@@ -35,19 +39,33 @@ enum BitOperation {
         throw new Refusal(Errors.SYNTAX);
     }
 
-    /// @param length of the longest value; the others end with zeros
-    byte[] apply(List<byte[]> values, int length) {
-        byte[] first = Arrays.copyOf(values.getFirst(), length);
-        byte[] others = new byte[compareTo(ONE) >= 0 ? length : 0]; // for ONE, the bits that several values have
-        for (byte[] value : values.subList(1, values.size())) add(value, first, others);
-        switch (this) {
-            case AND, OR, XOR -> {}
-            case NOT -> invert(first);
-            case ONE, DIFF -> and(first, invert(others));
-            case DIFF1 -> and(invert(first), others);
-            case ANDOR -> and(first, others);
+    /// Writes the result into an array from an index to its end. Shorter values end with zeros.
+    void apply(List<Blocks> values, byte[] into, int at) {
+        int length = into.length - at;
+        byte[] first = new byte[Math.min(length, PIECE_BYTES)];
+        byte[] value = new byte[first.length];
+        byte[] others = new byte[compareTo(ONE) >= 0 ? first.length : 0]; // for ONE, the bits that several values have
+        for (int from = 0; from < length; from += first.length) {
+            values.getFirst().copy(from, first);
+            Arrays.fill(others, (byte) 0);
+            for (Blocks each : values.subList(1, values.size())) {
+                if (each.length() > from) {
+                    each.copy(from, value);
+                    add(value, first, others);
+                } else if (this == AND) {
+                    Arrays.fill(first, (byte) 0);
+                    break;
+                }
+            }
+            switch (this) {
+                case AND, OR, XOR -> {}
+                case NOT -> invert(first);
+                case ONE, DIFF -> and(first, invert(others));
+                case DIFF1 -> and(invert(first), others);
+                case ANDOR -> and(first, others);
+            }
+            System.arraycopy(first, 0, into, at + from, Math.min(first.length, length - from));
         }
-        return first;
     }
 
     /// Each loop has a single operation, so that the compiler turns it into vector instructions.
@@ -68,7 +86,6 @@ enum BitOperation {
 
     private static void and(byte[] bits, byte[] value) {
         for (int i = 0; i < value.length; i++) bits[i] &= value[i];
-        Arrays.fill(bits, value.length, bits.length, (byte) 0);
     }
 
     private static void or(byte[] bits, byte[] value) {

@@ -15,6 +15,7 @@ import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Events;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.Gathering;
 import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Leaderless.Way;
@@ -253,19 +254,17 @@ public final class Bits {
 
     private static Reply combine(Execution execution) {
         BitOperation operation = BitOperation.of(execution.argument(1), execution.count() - 3);
-        List<byte[]> values = new ArrayList<>();
-        int length = 0;
         List<Key> keys = new ArrayList<>();
         for (int place = 3; place < execution.count(); place++) keys.add(execution.key(place));
-        for (Head head : execution.readAll(keys)) {
-            if (head != null && head.type() != Head.STRING) throw new Refusal(Errors.WRONG_TYPE);
-            byte[] value = valueOf(head);
-            values.add(value);
-            length = Math.max(length, value.length);
+        List<Blocks> values =
+                Gathering.each(keys, key -> execution.readBlocks(key).resident());
+        int length = values.stream().mapToInt(Blocks::length).max().orElseThrow();
+        if (length == 0) {
+            execution.transaction().remove(execution.key(2));
+        } else {
+            Head result = Head.string(length, Head.NO_DEADLINE, (row, at) -> operation.apply(values, row, at));
+            execution.transaction().put(execution.key(2), result);
         }
-        byte[] result = operation.apply(values, length);
-        if (length == 0) execution.transaction().remove(execution.key(2));
-        else execution.transaction().put(execution.key(2), Head.string(result));
         return Reply.integer(length);
     }
 }

@@ -18,32 +18,46 @@ import java.util.List;
 
 /// `LCS`: the longest common subsequence of two values.
 ///
-/// @see <a href="https://en.wikipedia.org/wiki/Longest_common_subsequence">the table of lengths for all prefixes</a>
+/// @see <a href="https://doi.org/10.1016/S0020-0190(01)00182-X">Crochemore and others 2001, the table as bits</a>
 public final class CommonSubsequence {
     private final byte[] first;
     private final byte[] second;
-    /// Length of the longest common subsequence of the first `i` and the first `j` bytes, at index
-    /// `i * (second.length + 1) + j`.
-    private final int[] lengths;
+    /// For the first `i + 1` bytes of the first value, a bit for each byte of the second: 0 if the subsequence grows
+    /// with that byte. The word for the bytes from `64 * word` on is at `word * first.length + i`.
+    private final long[] steps;
+
+    private final int length;
 
     private CommonSubsequence(byte[] first, byte[] second) {
         this.first = first;
         this.second = second;
-        lengths = new int[(first.length + 1) * (second.length + 1)];
-        for (int i = 1; i <= first.length; i++) {
-            for (int j = 1; j <= second.length; j++) {
-                lengths[at(i, j)] = first[i - 1] == second[j - 1]
-                        ? lengths[at(i - 1, j - 1)] + 1
-                        : Math.max(lengths[at(i - 1, j)], lengths[at(i, j - 1)]);
+        steps = new long[first.length * Math.ceilDiv(second.length, Long.SIZE)];
+        long[] matches = new long[1 << Byte.SIZE];
+        byte[] carries = new byte[first.length];
+        int grown = 0;
+        for (int from = 0, at = 0; from < second.length; from += Long.SIZE) {
+            int to = Math.min(second.length, from + Long.SIZE);
+            for (int j = from; j < to; j++) matches[second[j] & 0xff] |= 1L << j;
+            long word = -1;
+            for (int i = 0; i < first.length; i++) {
+                long matched = word & matches[first[i] & 0xff];
+                long sum = word + matched + carries[i];
+                carries[i] = (byte) ((matched | word & ~sum) >>> Long.SIZE - 1);
+                word = sum | word & ~matched;
+                steps[at++] = word;
             }
+            grown += Long.bitCount(~word);
+            for (int j = from; j < to; j++) matches[second[j] & 0xff] = 0;
         }
+        length = grown;
     }
 
-    private int at(int i, int j) {
-        return i * (second.length + 1) + j;
+    /// True if the first `i` and the first `j` bytes have a longer subsequence than with `j - 1`.
+    private boolean growsWith(int i, int j) {
+        return (steps[(j - 1) / Long.SIZE * first.length + i - 1] & 1L << j - 1) == 0;
     }
 
-    /// @param valueBytesMax largest size of the table, bytes
+    /// @param valueBytesMax largest size that the table would have in Redis, bytes
     public static Command command(long valueBytesMax) {
         return Command.named("lcs")
                 .group("string")
@@ -83,9 +97,8 @@ public final class CommonSubsequence {
             throw new Refusal("ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
         }
         var table = new CommonSubsequence(first, second);
-        int length = table.lengths[table.at(first.length, second.length)];
-        if (wantsLength) return Reply.integer(length);
-        return wantsPlaces ? table.places(length, lengthMin, withLengths) : Reply.bulk(table.bytes(length));
+        if (wantsLength) return Reply.integer(table.length);
+        return wantsPlaces ? table.places(lengthMin, withLengths) : Reply.bulk(table.bytes());
     }
 
     private static byte[] value(Execution execution, int place) {
@@ -97,7 +110,7 @@ public final class CommonSubsequence {
     }
 
     /// The subsequence, built from its end.
-    private byte[] bytes(int length) {
+    private byte[] bytes() {
         byte[] found = new byte[length];
         int left = length;
         for (int i = first.length, j = second.length; i > 0 && j > 0; ) {
@@ -105,7 +118,7 @@ public final class CommonSubsequence {
                 found[--left] = first[i - 1];
                 i--;
                 j--;
-            } else if (lengths[at(i - 1, j)] > lengths[at(i, j - 1)]) {
+            } else if (growsWith(i, j)) {
                 i--;
             } else {
                 j--;
@@ -115,7 +128,7 @@ public final class CommonSubsequence {
     }
 
     /// Contiguous matches of both values, the last one first.
-    private Reply places(int length, long lengthMin, boolean withLengths) {
+    private Reply places(long lengthMin, boolean withLengths) {
         List<Reply> matches = new ArrayList<>();
         int i = first.length;
         int j = second.length;
@@ -126,7 +139,7 @@ public final class CommonSubsequence {
                 if (matched >= lengthMin) matches.add(match(i - matched, j - matched, matched, withLengths));
                 i -= matched;
                 j -= matched;
-            } else if (lengths[at(i - 1, j)] > lengths[at(i, j - 1)]) {
+            } else if (growsWith(i, j)) {
                 i--;
             } else {
                 j--;

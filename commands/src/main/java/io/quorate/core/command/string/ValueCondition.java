@@ -28,7 +28,7 @@ record ValueCondition(Kind kind, byte[] operand) {
     private static final int DIGEST_DIGITS = 16;
 
     static String digestOf(Head string) {
-        return HexFormat.of().toHexDigits(Xxh3.of(string.value()));
+        return HexFormat.of().toHexDigits(Xxh3.of(string.row(), string.valueOffset()));
     }
 
     /// @param whole the key's whole value; null if there is no such key

@@ -3,6 +3,7 @@ package io.quorate.core.command.string;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.HexFormat;
 
 /// The hash behind `DIGEST`: XXH3 with 64 bits, seed 0 and the default secret.
@@ -27,6 +28,7 @@ public final class Xxh3 {
     private static final long MIXER_1 = 0x165667919E3779F9L;
     private static final long MIXER_2 = 0x9FB21C651E98DF25L;
 
+    private static final int MEDIUM_BYTES_MAX = 240;
     private static final int STRIPE_BYTES = 64;
     private static final int STRIPES_OF_BLOCK = 16;
 
@@ -35,13 +37,20 @@ public final class Xxh3 {
 
     private Xxh3() {}
 
+    /// The hash of the bytes from an index on.
+    static long of(byte[] input, int from) {
+        return input.length - from > MEDIUM_BYTES_MAX
+                ? ofLong(input, from)
+                : of(Arrays.copyOfRange(input, from, input.length));
+    }
+
     public static long of(byte[] input) {
         int length = input.length;
         if (length == 0) return spread(word(SECRET, 56) ^ word(SECRET, 64));
         if (length <= 3) return ofThree(input);
         if (length <= 8) return ofEight(input);
         if (length <= 16) return ofSixteen(input);
-        return length <= 240 ? ofMedium(input) : ofLong(input);
+        return length <= MEDIUM_BYTES_MAX ? ofMedium(input) : ofLong(input, 0);
     }
 
     private static long ofThree(byte[] input) {
@@ -81,18 +90,19 @@ public final class Xxh3 {
         return finish(sum + mixed(input, length - 16, 119));
     }
 
-    private static long ofLong(byte[] input) {
+    private static long ofLong(byte[] input, int from) {
+        int length = input.length - from;
         long[] lanes = {SHORT_3, PRIME_1, PRIME_2, PRIME_3, PRIME_4, SHORT_2, PRIME_5, SHORT_1};
         int lastKey = SECRET.length - STRIPE_BYTES;
-        for (int stripe = 0; stripe < (input.length - 1) / STRIPE_BYTES; stripe++) {
-            add(lanes, input, stripe * STRIPE_BYTES, stripe % STRIPES_OF_BLOCK * Long.BYTES);
+        for (int stripe = 0; stripe < (length - 1) / STRIPE_BYTES; stripe++) {
+            add(lanes, input, from + stripe * STRIPE_BYTES, stripe % STRIPES_OF_BLOCK * Long.BYTES);
             if ((stripe + 1) % STRIPES_OF_BLOCK != 0) continue;
             for (int i = 0; i < lanes.length; i++) {
                 lanes[i] = (lanes[i] ^ lanes[i] >>> 47 ^ word(SECRET, lastKey + Long.BYTES * i)) * SHORT_1;
             }
         }
         add(lanes, input, input.length - STRIPE_BYTES, lastKey - 7);
-        long sum = input.length * PRIME_1;
+        long sum = length * PRIME_1;
         for (int i = 0; i < lanes.length; i += 2) {
             sum += folded(lanes[i] ^ word(SECRET, 11 + 8 * i), lanes[i + 1] ^ word(SECRET, 19 + 8 * i));
         }
