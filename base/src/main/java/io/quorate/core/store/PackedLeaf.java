@@ -107,7 +107,8 @@ final class PackedLeaf implements PackedRows.Node {
     }
 
     /// The index of a row; if there is none, the complement of the index that it would get.
-    private int search(byte[] key, long lead) {
+    int search(byte[] key, long lead) {
+        if (wasAppended && count > 0 && leads[count - 1] < lead) return ~count;
         int low = 0;
         for (int high = count; low < high; ) {
             int half = (low + high) >>> 1;

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The rows are bytes in [PackedLeaf]s, so millions of them cost the garbage collector little. A node is removed once
 /// it is empty, and never joined with another: its memory shrinks with its rows.
+///
+/// A search first tries the way of the last one, since copies, pushes and pops need the same leaf again and again.
 final class PackedRows {
     /// A leaf or a branch.
     sealed interface Node permits PackedLeaf, Branch {
@@ -44,6 +46,9 @@ final class PackedRows {
         private int size;
         private long lowBytes;
 
+        /// The index of the child that [#enter] has returned last. Only a guess once children come or go.
+        private int entered;
+
         static Branch over(Node child) {
             var branch = new Branch();
             branch.insert(0, NO_BYTES, child);
@@ -76,12 +81,24 @@ final class PackedRows {
             int low = 1;
             for (int high = size; low < high; ) {
                 int half = (low + high) >>> 1;
-                boolean isBehind =
-                        leads[half] == lead ? Arrays.compareUnsigned(lows[half], key) <= 0 : leads[half] < lead;
-                if (isBehind) low = half + 1;
+                if (reaches(half, key, lead)) low = half + 1;
                 else high = half;
             }
             return low - 1;
+        }
+
+        /// True if a key belongs in a child, or in a later one.
+        boolean reaches(int index, byte[] key, long lead) {
+            return leads[index] == lead ? Arrays.compareUnsigned(lows[index], key) <= 0 : leads[index] < lead;
+        }
+
+        /// As [#indexOf], but first tries the child of the last search.
+        Node enter(byte[] key, long lead) {
+            boolean isSame = entered < size
+                    && (entered == 0 || reaches(entered, key, lead))
+                    && (entered == size - 1 || !reaches(entered + 1, key, lead));
+            if (!isSame) entered = indexOf(key, lead);
+            return children[entered];
         }
 
         void insert(int index, byte[] low, Node child) {
@@ -155,9 +172,8 @@ final class PackedRows {
         int rank = 0;
         Node node = root;
         while (node instanceof Branch branch) {
-            int index = branch.indexOf(key, lead);
-            rank += branch.countBefore(index);
-            node = branch.children[index];
+            node = branch.enter(key, lead);
+            rank += branch.countBefore(branch.entered);
         }
         return rank + ((PackedLeaf) node).rank(key, lead);
     }
@@ -189,7 +205,7 @@ final class PackedRows {
 
     private PackedLeaf leafOf(byte[] key, long lead) {
         Node node = root;
-        while (node instanceof Branch branch) node = branch.children[branch.indexOf(key, lead)];
+        while (node instanceof Branch branch) node = branch.enter(key, lead);
         return (PackedLeaf) node;
     }
 
@@ -255,7 +271,13 @@ final class PackedRows {
     /// @param value the value, or a prefix of it
     /// @param length length of the whole value
     void put(byte[] key, byte[] value, int length) {
-        if (put(root, key, leadOf(key), value, length)) count++;
+        long lead = leadOf(key);
+        PackedLeaf leaf = leafOf(key, lead);
+        bytes -= leaf.bytes();
+        if (leaf.put(key, lead, value, length)) countEntered(1);
+        bytes += leaf.bytes();
+        if (!leaf.isOverfull()) return;
+        splitEntered(root);
         if (!root.isOverfull()) return;
         Branch top = Branch.over(root);
         root = top;
@@ -263,21 +285,19 @@ final class PackedRows {
         split(top, 0);
     }
 
-    /// @return whether the row is new
-    private boolean put(Node node, byte[] key, long lead, byte[] value, int length) {
-        if (!(node instanceof Branch branch)) {
-            var leaf = (PackedLeaf) node;
-            bytes -= leaf.bytes();
-            boolean isNew = leaf.put(key, lead, value, length);
-            bytes += leaf.bytes();
-            return isNew;
-        }
-        int index = branch.indexOf(key, lead);
-        Node child = branch.children[index];
-        boolean isNew = put(child, key, lead, value, length);
-        if (isNew) branch.counts[index]++;
-        if (child.isOverfull()) split(branch, index);
-        return isNew;
+    /// Changes the counts on the way to the leaf of the last search.
+    private void countEntered(int more) {
+        count += more;
+        for (Node node = root; node instanceof Branch branch; node = branch.children[branch.entered])
+            branch.counts[branch.entered] += more;
+    }
+
+    /// Splits the overfull nodes on that way, from the leaf upwards.
+    private void splitEntered(Node node) {
+        if (!(node instanceof Branch branch)) return;
+        Node child = branch.children[branch.entered];
+        splitEntered(child);
+        if (child.isOverfull()) split(branch, branch.entered);
     }
 
     private void split(Branch branch, int index) {
@@ -287,6 +307,22 @@ final class PackedRows {
         branch.insert(index + 1, upper.low(), upper.node());
         branch.counts[index] -= branch.counts[index + 1];
         bytes += branch.bytes() + child.bytes() + upper.node().bytes();
+    }
+
+    /// Removes a row, if it is there.
+    void remove(byte[] key) {
+        long lead = leadOf(key);
+        PackedLeaf leaf = leafOf(key, lead);
+        int index = leaf.search(key, lead);
+        if (index < 0) return;
+        if (leaf.count() == 1) { // the leaf goes, too
+            remove(key, Arrays.copyOf(key, key.length + 1));
+            return;
+        }
+        bytes -= leaf.bytes();
+        leaf.remove(index, index + 1);
+        bytes += leaf.bytes();
+        countEntered(-1);
     }
 
     /// Removes the rows with `from <= key < to`, in a time that grows with the number of their leaves.

@@ -263,12 +263,8 @@ final class RangeSet {
         if (range == null) return Written.OUTSIDE;
         byte[] value = change.newValue();
         if (value.length > VALUE_BYTES_MAX) cachedSingly(change.key());
-        if (OrderedStore.isAbsent(value)) {
-            byte[] key = rest(change.key());
-            remove(key, Arrays.copyOf(key, key.length + 1));
-        } else {
-            put(change.key(), value, value.length);
-        }
+        if (OrderedStore.isAbsent(value)) remove(change.key());
+        else put(change.key(), value, value.length);
         boolean isWasted = ++range.unreadWrites > UNREAD_WRITES_MIN + (long) WRITES_PER_ROW * rows.count();
         if (!isWasted && !cache.isOverfull() && (!range.isGuess || cache.keepsGuesses()))
             return (range.singleBits & bitOf(change.key())) == 0 ? Written.ONLY_HERE : Written.INSIDE;
@@ -280,6 +276,12 @@ final class RangeSet {
         int bytesMax = key.kind() == RowKey.HEAD_SPACE ? Scan.PREFIX_BYTES : VALUE_BYTES_MAX;
         long before = rows.bytes();
         rows.put(rest(key), value.length <= bytesMax ? value : Arrays.copyOf(value, Scan.PREFIX_BYTES), length);
+        cache.grew(rows.bytes() - before);
+    }
+
+    private void remove(RowKey key) {
+        long before = rows.bytes();
+        rows.remove(rest(key));
         cache.grew(rows.bytes() - before);
     }
 

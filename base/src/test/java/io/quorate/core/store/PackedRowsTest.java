@@ -37,7 +37,7 @@ class PackedRowsTest {
                 byte[] key = key(random, keyBytesMax);
                 byte[] value = new byte[random.nextInt(valueBytesMax)];
                 random.nextBytes(value);
-                if (random.nextInt(5) == 0) remove(key, Arrays.copyOf(key, key.length + 1));
+                if (random.nextInt(5) == 0) remove(key);
                 else put(key, value);
             }
             byte[] one = key(random, keyBytesMax);
@@ -57,8 +57,7 @@ class PackedRowsTest {
         for (int i = 0; i < 20_000; i++) put(key(random, 20), new byte[100]);
         long full = rows.bytes();
         List<byte[]> keys = new ArrayList<>(model.keySet());
-        for (int i = 0; i < keys.size(); i++)
-            if (i % 10 != 0) remove(keys.get(i), Arrays.copyOf(keys.get(i), keys.get(i).length + 1));
+        for (int i = 0; i < keys.size(); i++) if (i % 10 != 0) remove(keys.get(i));
         assertThat(rows.bytes()).isLessThan(full / 4);
         assertAgreesFrom(FIRST);
     }
@@ -85,6 +84,11 @@ class PackedRowsTest {
     private void put(byte[] key, byte[] value) {
         rows.put(key, value, value.length + 1);
         model.put(key, value);
+    }
+
+    private void remove(byte[] key) {
+        rows.remove(key);
+        model.remove(key);
     }
 
     private void remove(byte[] from, byte[] to) {
