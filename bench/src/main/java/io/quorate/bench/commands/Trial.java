@@ -22,7 +22,8 @@ final class Trial implements AutoCloseable {
     /// Most that a batch exceeds the one before it, whose time may have been too short to tell much.
     private static final int GROWTH_MAX = 16;
 
-    private static final int WARM_UP_REQUESTS = 10_000;
+    /// The JVM optimizes a method after some 15,000 calls, and later if its compiler is busy.
+    private static final int WARM_UP_REQUESTS = 40_000;
     private static final long WARM_UP_NANOS_MAX = 500_000_000;
 
     private final Row row;
