@@ -211,10 +211,17 @@ final class CachedRanges {
             if (row instanceof WriteSet.Change.Put) {
                 if (hasHead) set.bury();
             } else if (!set.hasRows()) {
-                set.drop(-1);
-                forget(start);
+                dropCollection(start);
             }
         }
+    }
+
+    /// @param element any key within the collection
+    void dropCollection(RowKey element) {
+        RangeSet set = setOf(element);
+        if (set == null) return;
+        set.drop(-1);
+        forget(element);
     }
 
     private void forget(RowKey key) {

@@ -150,9 +150,7 @@ final class Layer {
     @Nullable
     Version getAsOf(RowKey key, long lsn) {
         if (lastLsn() <= lsn) return get(key);
-        long deletedAt = 0;
-        for (Range range : allRanges) if (range.lsn() <= lsn && range.covers(key)) deletedAt = range.lsn();
-        return newerOf(written(key, lsn), key, deletedAt);
+        return newerOf(written(key, lsn), key, deletedAt(key, lsn));
     }
 
     /// @param deletedAt sequence number of a record that deletes a range with the row; 0 if there is none
@@ -188,6 +186,14 @@ final class Layer {
         long lsn = 0;
         for (Range range : ranges) if (range.covers(key)) lsn = Math.max(lsn, range.lsn());
         return lsn;
+    }
+
+    /// As above, but without the records after `lsn`.
+    long deletedAt(RowKey key, long lsn) {
+        if (lastLsn() <= lsn) return deletedAt(key);
+        long deletedAt = 0;
+        for (Range range : allRanges) if (range.lsn() <= lsn && range.covers(key)) deletedAt = range.lsn();
+        return deletedAt;
     }
 
     /// The rows with `from <= key < to` that the records have written, in order. Includes deletions of single

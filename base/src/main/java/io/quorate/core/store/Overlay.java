@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Records that are written but not yet applied to the store, in order of keys. Together with the store below,
@@ -51,16 +52,21 @@ final class Overlay {
     /// record has deleted with a range are left out; [#deletesRangeWith] reports them.
     Iterator<Version> range(RowKey from, RowKey to) {
         if (layers.isEmpty()) return List.<Version>of().iterator();
+        return newest(from, to, deletesRanges() ? this::isDeletedLater : _ -> false);
+    }
+
+    private Iterator<Version> newest(RowKey from, RowKey to, Predicate<Version> isLeftOut) {
         List<Iterator<Version>> all = new ArrayList<>(layers.size());
         for (Layer layer : layers) all.add(layer.range(from, to));
-        return new NewestVersions(all, deletesRanges() ? this::isDeletedLater : version -> false);
+        return new NewestVersions(all, isLeftOut);
     }
 
     /// As [#range], but without the records after `lsn`.
     Iterator<Version> rangeAsOf(RowKey from, RowKey to, long lsn) {
         List<Version> shown = new ArrayList<>();
-        range(from, to).forEachRemaining(newest -> {
-            Version version = newest.lsn <= lsn ? newest : getAsOf(newest.key, lsn);
+        boolean deletesRanges = deletesRanges();
+        newest(from, to, _ -> false).forEachRemaining(newest -> {
+            Version version = newest.lsn <= lsn && !deletesRanges ? newest : getAsOf(newest.key, lsn);
             if (version != null) shown.add(version);
         });
         return shown.iterator();
@@ -80,7 +86,12 @@ final class Overlay {
     /// True if any record deletes a range with this row. A version found by [#get] may be newer than that
     /// deletion.
     boolean deletesRangeWith(RowKey key) {
-        for (Layer layer : layers) if (layer.deletedAt(key) != 0) return true;
+        return deletesRangeWith(key, Long.MAX_VALUE);
+    }
+
+    /// As above, but without the records after `lsn`.
+    boolean deletesRangeWith(RowKey key, long lsn) {
+        for (Layer layer : layers) if (layer.deletedAt(key, lsn) != 0) return true;
         return false;
     }
 

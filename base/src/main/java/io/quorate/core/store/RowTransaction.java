@@ -30,6 +30,9 @@ abstract sealed class RowTransaction permits Transaction {
 
     private static final int PREFETCHED_MAX = 64;
 
+    /// Rows from which on they are looked up in a cached range. In the row cache they would evict others.
+    private static final int RANGE_LOOKUPS_MIN = 32;
+
     /// Most writes of its own by which a transaction corrects a count. Each takes a search.
     private static final int COUNTED_WRITES_MAX = 64;
 
@@ -149,14 +152,27 @@ abstract sealed class RowTransaction permits Transaction {
     public final byte[] @Nullable [] rows(List<RowKey> rowKeys) {
         var values = new byte[rowKeys.size()] @Nullable [];
         List<RowKey> missing = new ArrayList<>();
+        boolean areInRange = values.length >= RANGE_LOOKUPS_MIN
+                && seesNewest()
+                && rows.ranges().has(rowKeys.getFirst());
+        if (areInRange) seeAll();
         for (int i = 0; i < values.length && missing.size() < FETCHED_ROWS_MAX; i++) {
-            prefetch(rowKeys, i, row -> row);
-            byte[] value = valueInMemory(rowKeys.get(i));
+            if (!areInRange) prefetch(rowKeys, i, row -> row);
+            byte[] value = areInRange ? valueInRange(rowKeys.get(i)) : valueInMemory(rowKeys.get(i));
             if (value == null) missing.add(rowKeys.get(i));
             else if (!OrderedStore.isAbsent(value)) values[i] = value;
         }
         if (!missing.isEmpty()) throw new NotResidentException(missing, List.of());
         return values;
+    }
+
+    /// As [#valueInMemory], but from a cached range if one has the row. The caller must [#seeAll()].
+    private byte @Nullable [] valueInRange(RowKey row) {
+        pass(row, false);
+        byte[] value = written(row) == null ? rows.cachedValue(row) : null;
+        if (value == null) return valueInMemory(row);
+        countRead(value.length);
+        return value;
     }
 
     /// Checks that some rows are in memory. Otherwise throws [NotResidentException] once for all that are missing, so
@@ -455,7 +471,8 @@ abstract sealed class RowTransaction permits Transaction {
         // The rows of a scan all belong to one database, and are deleted together.
         boolean deletesAll = writes != null && writes.deletes(scan.from());
         if (!newer.hasNext() && !deletesAll && !rows.overlayDeletesRanges()) return base;
-        return new PageMerge(scan, base, key -> deletesAll || rows.overlayDeletesRangeWith(key), newer).merged();
+        return new PageMerge(scan, base, key -> deletesAll || rows.overlayDeletesRangeWith(key, shownLsn), newer)
+                .merged();
     }
 
     /// The rows that the store may lack, in order. The transaction's own versions replace others.
@@ -663,6 +680,14 @@ abstract sealed class RowTransaction permits Transaction {
     final void delete(List<WriteSet.Change.DeleteRange> ranges, long keyCount, long expiringCount) {
         pass(RowGate.ALL_KEYS, true);
         writes = writes().thenDelete(ranges, keyCount, expiringCount);
+    }
+
+    /// Deletes all elements of a buried generation, in a time that does not depend on their number.
+    ///
+    /// @param buried see [Key#buried(long)]
+    public final void deleteElements(RowKey buried) {
+        var all = new WriteSet.Change.DeleteRange(Key.elementsOf(buried, false), Key.elementsOf(buried, true));
+        writes = writes().thenDelete(List.of(all), 0, 0);
     }
 
     /// Discards all writes, because the transaction is refused.

@@ -168,7 +168,7 @@ public final class Rows {
     }
 
     /// See [CachedRanges#value].
-    private byte @Nullable [] cachedValue(RowKey key) {
+    byte @Nullable [] cachedValue(RowKey key) {
         byte[] value = ranges.value(key);
         CacheAudit audit = value == null ? null : audit();
         if (value != null && audit != null) audit.checkVersion(new Version(key, value, 0));
@@ -287,7 +287,7 @@ public final class Rows {
     void cacheRange(Scan scan, Page stored) {
         var covered = new Scan(scan.from(), stored.next().orElse(scan.to()), RANGE_ROWS_MAX, scan.filter());
         Iterator<Version> newer = overlay.range(covered.from(), covered.to());
-        Page live = new PageMerge(covered, stored, this::overlayDeletesRangeWith, newer).merged();
+        Page live = new PageMerge(covered, stored, key -> overlayDeletesRangeWith(key, newestLsn), newer).merged();
         ranges.add(scan.from(), live.next().orElse(scan.to()), live.rows());
     }
 
@@ -374,17 +374,26 @@ public final class Rows {
                     else if (isReadInOrder(row, isOfStream)) cache.replace(partition, version);
                     else cache.put(partition, version);
                 }
-                case WriteSet.Change.DeleteRange _ -> {
+                case WriteSet.Change.DeleteRange range -> {
                     if (hasWrittenRows) throw new IllegalStateException("record " + lsn + " deletes a range too late");
-                    cache.clear(); // nearly every row is in the range
-                    ranges.clear();
-                    hot.clear();
+                    forget(range);
                 }
             }
         }
         if (hasBurials) ranges.noteBurials(writeSet);
         memory.ranges().age(writeSet.changes().size());
         return overlay.write(lsn, writeSet);
+    }
+
+    /// Single rows of a generation stay in the cache until they are evicted: no request asks for them.
+    private void forget(WriteSet.Change.DeleteRange range) {
+        if (range.isOfGeneration()) {
+            ranges.dropCollection(range.from());
+            return;
+        }
+        cache.clear(); // nearly every row is in the range
+        ranges.clear();
+        hot.clear();
     }
 
     /// True for an element that a large cache takes only once it is read: an entry of a stream, or a row without a
@@ -486,8 +495,8 @@ public final class Rows {
         return overlay.deletesRanges();
     }
 
-    /// True if a record that the store may lack deletes a range with this row.
-    boolean overlayDeletesRangeWith(RowKey key) {
-        return rules.hold(Rule.DELETION_HIDES_ROWS) && overlay.deletesRangeWith(key);
+    /// True if a record up to `lsn` that the store may lack deletes a range with this row.
+    boolean overlayDeletesRangeWith(RowKey key, long lsn) {
+        return rules.hold(Rule.DELETION_HIDES_ROWS) && overlay.deletesRangeWith(key, lsn);
     }
 }

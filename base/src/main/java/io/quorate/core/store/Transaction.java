@@ -61,6 +61,8 @@ public final class Transaction extends RowTransaction {
     private @Nullable Predicate<RowKey> ordered;
     /// Keys that clients see.
     private Predicate<byte[]> shown = _ -> true;
+    private BooleanSupplier isUpgraded = () -> false;
+
     /// The changes of keys since [#takeChanges()]; unused while no events are wanted.
     private @Nullable KeyChanges changes;
 
@@ -116,6 +118,17 @@ public final class Transaction extends RowTransaction {
     public Transaction over(Span partitions) {
         span = partitions;
         return this;
+    }
+
+    /// Has the transaction write forms that the last release cannot read, once that release is refused for good.
+    public Transaction upgraded(BooleanSupplier isRefused) {
+        isUpgraded = isRefused;
+        return this;
+    }
+
+    /// See [#upgraded].
+    public boolean isUpgraded() {
+        return isUpgraded.getAsBoolean();
     }
 
     /// A reading of the clock for a client. Runs over several partitions repeat it: a script that makes a key of it

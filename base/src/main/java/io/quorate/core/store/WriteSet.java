@@ -49,7 +49,12 @@ public record WriteSet(long time, long keyCountChange, long expiringCountChange,
 
         /// Deletes all rows with `from <= key < to`. In a write set, deletions of ranges come before changes to
         /// rows.
-        record DeleteRange(RowKey from, RowKey to) implements Change {}
+        record DeleteRange(RowKey from, RowKey to) implements Change {
+            /// True if these are the rows of one buried generation, which no request reads.
+            public boolean isOfGeneration() {
+                return from.kind() == RowKey.ELEMENT_SPACE && from.bytes().length == Key.ELEMENT_PREFIX;
+            }
+        }
     }
 
     /// Room for the rest of a set of few changes, beside its keys and values. For larger sets, the sink grows.
@@ -58,6 +63,11 @@ public record WriteSet(long time, long keyCountChange, long expiringCountChange,
     private static final int PUT = 0;
     static final int DELETE = 1;
     private static final int DELETE_RANGE = 2;
+
+    /// True if the changes begin with the deletion of a database.
+    public boolean flushes() {
+        return !changes.isEmpty() && changes.getFirst() instanceof Change.DeleteRange range && !range.isOfGeneration();
+    }
 
     /// Size of the changed keys and values, bytes.
     public long bytes() {

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A collection is cached from its first row on, as long as memory is to spare.
@@ -137,6 +138,43 @@ class NewCollectionsTest {
         });
         assertThat(rows.ranges().isEmpty()).isTrue();
         assertThat(memory.ranges().bytes()).isZero();
+    }
+
+    @Test
+    void aRangeDeletesItAtOnceAndLeavesTheOthersCached() {
+        long other = create(100);
+        long generation = create(100);
+        apply();
+        bury(generation);
+        write(transaction -> transaction.deleteElements(KEY.buried(generation)));
+        assertThat(unapplied.getLast().flushes()).isFalse();
+        assertThat(areCached(other, generation)).containsExactly(true, false);
+
+        apply();
+        store.isWarm = true;
+        assertThat(rowCount(begin(), generation)).isZero();
+        assertThat(rowCount(begin(), other)).isEqualTo(100);
+    }
+
+    /// A leader that is cut off shows the committed state to eventual reads.
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void aReadAsOfAnOlderRecordFindsItAfterARangeHasDeletedIt(boolean isApplied, boolean isFlush) {
+        store.isWarm = true;
+        long generation = create(100);
+        if (isApplied) apply();
+        long committed = rows.newestLsn();
+        write(isFlush ? Transaction::clear : transaction -> transaction.deleteElements(KEY.buried(generation)));
+
+        assertThat(rowCount(Transaction.reading(rows, Fetched.NOTHING, 1, committed, Rules.ALL), generation))
+                .isEqualTo(100);
+        assertThat(rowCount(begin(), generation)).isZero();
+    }
+
+    private static int rowCount(Transaction transaction, long generation) {
+        RowKey start = KEY.element(generation, new byte[0]);
+        var all = new Scan(start, Key.elementsOf(start, true), 200, Scan.ALL);
+        return transaction.read(all, all).rows().size();
     }
 
     /// Writes skip the row cache for kinds of rows that were never read singly. It must not miss one that it has.

@@ -53,6 +53,7 @@ import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.WaitReason;
 import io.quorate.core.shard.script.LongScript;
 import io.quorate.core.shard.session.SessionState;
+import io.quorate.core.shard.slots.SlotMap;
 import io.quorate.core.shard.stamp.CommitWait;
 import io.quorate.core.shard.standalone.StandaloneProvider;
 import io.quorate.core.shard.standalone.StandaloneTables;
@@ -111,6 +112,7 @@ public final class Shard {
     /// The sweeps of each partition, made when they are first due.
     private final Map<Partition, List<Sweep>> sweeps = new TreeMap<>(Partition.BY_NUMBER);
 
+    private boolean keepsWayBack;
     private long connectionCount;
     private long lastSyncNanos;
 
@@ -218,7 +220,17 @@ public final class Shard {
                 backpressure,
                 new KeyEvents(),
                 witnesses,
+                this::isUpgraded,
                 new ArrayList<>());
+    }
+
+    private boolean isUpgraded() {
+        return !keepsWayBack && partitions.map().map(SlotMap::isCurrent).orElse(true);
+    }
+
+    /// Sets whether a single node writes only what the last release can read.
+    public void keepWayBack(boolean keeps) {
+        keepsWayBack = keeps;
     }
 
     private static boolean isSynced(ShardConfig config) {

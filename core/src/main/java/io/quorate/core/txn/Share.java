@@ -43,7 +43,7 @@ public record Share(WriteSet writes, int newCount, DatabaseCounts counts, long f
 
     /// True if the writes begin with the deletion of a database.
     public boolean flushes() {
-        return !writes.changes().isEmpty() && writes.changes().getFirst() instanceof WriteSet.Change.DeleteRange;
+        return writes.flushes();
     }
 
     /// The bytes that the writes count as.

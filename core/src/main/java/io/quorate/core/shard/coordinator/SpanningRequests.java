@@ -45,6 +45,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,7 @@ public final class SpanningRequests implements Holder {
     private final LongScript longScript;
     private final Forwarding forwarding;
     private final KeyEvents keyEvents;
+    private final BooleanSupplier isUpgraded;
     private final Backpressure backpressure;
     private final Rows rows;
     private final Predicate<Key> stamped;
@@ -85,6 +87,7 @@ public final class SpanningRequests implements Holder {
         this.forwarding = forwarding;
         backpressure = storage.backpressure();
         keyEvents = storage.keyEvents();
+        isUpgraded = storage.isUpgraded();
         RowMemory memory = storage.memory();
         rows = Rows.remote(memory.readBytesMax(), memory.writeBytesMax(), shard.rules());
         stamped = key -> shard.partitions().keepsArrivals(key.bytes());
@@ -126,6 +129,7 @@ public final class SpanningRequests implements Holder {
     Transaction begin(Fetched fetched, long time) {
         return new Transaction(rows, fetched, time, shard.rules())
                 .noting(keyEvents)
+                .upgraded(isUpgraded)
                 .stamping(stamped);
     }
 

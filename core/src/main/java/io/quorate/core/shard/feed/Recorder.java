@@ -59,8 +59,7 @@ final class Recorder implements FeedNotes.Recorder {
 
     @Override
     public WriteSet withEvents(Transaction transaction, int partition, WriteSet writes) {
-        boolean flushes =
-                !writes.changes().isEmpty() && writes.changes().getFirst() instanceof WriteSet.Change.DeleteRange;
+        boolean flushes = writes.flushes();
         if (!flushes && notesOf(transaction).isEmpty()) return writes;
         List<WriteSet.Change> changes =
                 new ArrayList<>(writes.changes().size() + notesOf(transaction).size());

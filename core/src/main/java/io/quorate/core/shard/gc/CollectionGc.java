@@ -17,10 +17,16 @@ import org.jspecify.annotations.Nullable;
 /// The key itself was changed at once. The rows of the elements are deleted here, one generation or range after the
 /// other. Ranges that adjoin are deleted as one: a stream with a bound buries many short ones.
 ///
+/// Each tombstone of a range slows all reads of the store until it is compacted. So only the rest of a generation that
+/// has lasted for many steps is deleted as one range.
+///
 /// Rows of their own name the buried generations and ranges, so the next leader continues with them.
 public final class CollectionGc implements SweepPlan {
     /// Most elements that one step deletes: some hundred microseconds of work.
     private static final int ELEMENTS_PER_STEP_MAX = 128;
+
+    /// Steps after which the rest of a generation is deleted at once.
+    private static final int STEPS_MAX = 16;
 
     /// Most ranges that are deleted as one.
     private static final int RANGES_MAX = 16;
@@ -42,6 +48,12 @@ public final class CollectionGc implements SweepPlan {
     private final List<RowKey> buried = new ArrayList<>();
     /// End of their element rows.
     private RowKey end = Key.endOfBuried(0);
+    /// Steps that have deleted some of these rows.
+    private int stepCount;
+
+    /// True if the step has deleted all of them.
+    private boolean isDone;
+
     /// True if the step searches for ranges that adjoin the one that was found.
     private boolean isJoining;
     /// True if the rows were replaced during the step under way: its result says nothing about the new rows.
@@ -87,12 +99,24 @@ public final class CollectionGc implements SweepPlan {
 
     @Override
     public void carryOut(Page page, Transaction transaction) {
+        isDone = page.next().isEmpty();
         if (buried.isEmpty() || isJoining) return;
         // The generation may not be buried any more: this node was deposed, and its deletion was never
         // committed.
         for (byte[] value : transaction.rows(buried)) if (value == null) return;
-        for (Page.Row row : page.rows()) transaction.deleteRow(row.key());
-        if (page.next().isEmpty()) buried.forEach(transaction::deleteRow);
+        if (!isDone && isLarge(transaction)) {
+            transaction.deleteElements(buried.getFirst());
+            isDone = true;
+        } else {
+            for (Page.Row row : page.rows()) transaction.deleteRow(row.key());
+        }
+        if (isDone) buried.forEach(transaction::deleteRow);
+    }
+
+    private boolean isLarge(Transaction transaction) {
+        return buried.getFirst().bytes().length == Key.ELEMENT_PREFIX
+                && transaction.isUpgraded()
+                && stepCount + 1 >= transaction.rules().limit(STEPS_MAX, 1);
     }
 
     @Override
@@ -119,6 +143,7 @@ public final class CollectionGc implements SweepPlan {
                 return page.next().map(CollectionGc::search).orElseGet(this::more);
             }
             buried.add(generation);
+            stepCount = 0;
             end = Key.endOfBuried(generation, found.value());
             note(unsearched, generation); // this one until it is done, and perhaps others behind it
             isJoining = found.value().length > 0;
@@ -126,7 +151,8 @@ public final class CollectionGc implements SweepPlan {
                     ? new Scan(generation, Key.endOfRanges(generation), RANGES_MAX, Scan.ALL)
                     : elements(Key.elementsOf(generation, false));
         }
-        return page.next().isPresent() ? elements(page.next().get()) : more();
+        stepCount++;
+        return isDone || page.next().isEmpty() ? more() : elements(page.next().get());
     }
 
     private Scan join(Page ranges) {

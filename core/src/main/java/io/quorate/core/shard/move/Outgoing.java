@@ -133,9 +133,7 @@ final class Outgoing {
     }
 
     static boolean deletesAll(WriteSet record, Rules rules) {
-        return !record.changes().isEmpty()
-                && record.changes().getFirst() instanceof WriteSet.Change.DeleteRange
-                && rules.hold(Rule.FLUSH_CANCELS_MOVE);
+        return record.flushes() && rules.hold(Rule.FLUSH_CANCELS_MOVE);
     }
 
     long sentBytes() {

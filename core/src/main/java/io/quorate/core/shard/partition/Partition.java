@@ -28,6 +28,7 @@ import io.quorate.core.time.HybridClock;
 import io.quorate.core.time.HybridTime;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,7 @@ public final class Partition {
     private final Predicate<Key> held;
     private final Rules rules;
     private final KeyEvents keyEvents;
+    private final BooleanSupplier isUpgraded;
     private final HybridClock clock = new HybridClock();
     private final LockTable locks = new LockTable();
     private final CutViews cuts;
@@ -98,6 +100,7 @@ public final class Partition {
         held = key -> isAny(each -> each.protects(key));
         rules = parts.rules();
         keyEvents = parts.keyEvents();
+        isUpgraded = parts.isUpgraded();
         rows = new Rows(parts.store(), number, parts.memory(), rules);
         fetches = new Fetches(env, parts.store(), number, rows);
         cuts = new CutViews(env, parts.store(), number, rules, feed::apply);
@@ -241,7 +244,8 @@ public final class Partition {
     public Transaction beginHolding(Fetched fetched) {
         return new Transaction(rows, fetched, nextTime(), rules)
                 .noting(keyEvents)
-                .sparing(held);
+                .sparing(held)
+                .upgraded(isUpgraded);
     }
 
     /// The events of the shard's keys.

@@ -9,9 +9,11 @@ import io.quorate.core.store.KeyEvents;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.RowMemory;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /// The storage that all partitions of a shard share.
 ///
+/// @param isUpgraded see [io.quorate.core.store.Transaction#upgraded]
 /// @param observers complete before the shard starts
 public record PartitionContext(
         ShardEnv env,
@@ -24,4 +26,5 @@ public record PartitionContext(
         Backpressure backpressure,
         KeyEvents keyEvents,
         Witnesses witnesses,
+        BooleanSupplier isUpgraded,
         List<PartitionObserver> observers) {}
