@@ -1,10 +1,13 @@
 package io.quorate.core.collection;
 
+import io.quorate.core.store.Key;
+import io.quorate.core.store.RowReader;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -134,7 +137,7 @@ public final class ConsumerGroup {
 
     /// Deletes a consumer with its pending entries.
     public void remove(Consumer consumer) {
-        for (PendingEntry entry : pendingOf(consumer, StreamId.MIN, StreamId.MAX, Long.MAX_VALUE)) remove(entry);
+        for (StreamId id : idsOf(consumer, StreamId.MIN, StreamId.MAX, Long.MAX_VALUE)) remove(id, consumer);
         consumers.remove(consumer.name());
         rows.remove(part(CONSUMER, consumer.name()));
         consumerCount--;
@@ -145,14 +148,22 @@ public final class ConsumerGroup {
 
     /// Makes sure that some entries are in memory if they are pending; missing rows are fetched together.
     public void require(List<StreamId> ids) {
-        rows.require(ids.stream().map(this::pendingKey).toList());
+        rows.require(keysOf(ids));
+    }
+
+    private List<byte[]> keysOf(List<StreamId> ids) {
+        List<byte[]> keys = new ArrayList<>(ids.size());
+        for (StreamId id : ids) keys.add(pendingKey(id));
+        return keys;
     }
 
     /// The pending entries with some ids, which are all different; null for each that is not pending.
     public List<@Nullable PendingEntry> pending(List<StreamId> ids) {
-        if (pendingCount > 0) require(ids);
-        List<@Nullable PendingEntry> found = new ArrayList<>(ids.size());
-        for (StreamId id : ids) found.add(pending(id));
+        if (pendingCount == 0) return Collections.nCopies(ids.size(), null);
+        byte[] @Nullable [] values = rows.getAll(keysOf(ids));
+        List<@Nullable PendingEntry> found = new ArrayList<>(values.length);
+        for (int i = 0; i < values.length; i++)
+            found.add(values[i] == null ? null : PendingEntry.of(ids.get(i), values[i]));
         return found;
     }
 
@@ -167,30 +178,32 @@ public final class ConsumerGroup {
     /// @param to highest possible id
     /// @param countMax most entries returned
     public List<PendingEntry> pending(StreamId from, StreamId to, long countMax) {
-        List<PendingEntry> found = new ArrayList<>();
-        if (pendingCount == 0 || countMax == 0 || to.isBelow(from)) return found;
+        if (pendingCount == 0 || countMax == 0 || to.isBelow(from)) return new ArrayList<>();
         int wanted = (int) Math.min(countMax, Integer.MAX_VALUE);
-        for (Element each : rows.range(pendingKey(from), ElementRows.behind(pendingKey(to)), wanted)) {
-            found.add(PendingEntry.of(StreamId.atEnd(each.key()), each.value()));
-        }
-        return found;
+        byte[] end = ElementRows.behind(pendingKey(to));
+        return rows.range(pendingKey(from), end, wanted, row -> PendingEntry.of(idOf(row), row.value()));
     }
 
     /// As [#pending(StreamId, StreamId, long)], for one consumer.
     public List<PendingEntry> pendingOf(Consumer consumer, StreamId from, StreamId to, long countMax) {
-        if (consumer.pendingCount() == 0 || countMax == 0 || to.isBelow(from)) return List.of();
-        int wanted = (int) Math.min(countMax, Integer.MAX_VALUE);
-        List<StreamId> ids = new ArrayList<>();
-        byte[] end = ElementRows.behind(ownKey(consumer.name(), to));
-        for (Element each : rows.range(ownKey(consumer.name(), from), end, wanted)) {
-            ids.add(StreamId.atEnd(each.key()));
-        }
+        List<StreamId> ids = idsOf(consumer, from, to, countMax);
         List<PendingEntry> found = new ArrayList<>(ids.size());
         for (PendingEntry entry : pending(ids)) {
             if (entry == null) throw new IllegalStateException("an entry is pending for its consumer only");
             found.add(entry);
         }
         return found;
+    }
+
+    private List<StreamId> idsOf(Consumer consumer, StreamId from, StreamId to, long countMax) {
+        if (consumer.pendingCount() == 0 || countMax == 0 || to.isBelow(from)) return List.of();
+        byte[] end = ElementRows.behind(ownKey(consumer.name(), to));
+        int wanted = (int) Math.min(countMax, Integer.MAX_VALUE);
+        return rows.range(ownKey(consumer.name(), from), end, wanted, ConsumerGroup::idOf);
+    }
+
+    private static StreamId idOf(RowReader.Row row) {
+        return StreamId.atEnd(row.key(Key.ELEMENT_PREFIX));
     }
 
     /// Id of the last pending entry; there is at least one.
@@ -233,8 +246,12 @@ public final class ConsumerGroup {
     public void remove(PendingEntry entry) {
         Consumer owner = consumer(entry.consumer());
         if (owner == null) throw new IllegalStateException("a pending entry without its consumer");
-        rows.remove(pendingKey(entry.id()));
-        rows.remove(ownKey(owner.name(), entry.id()));
+        remove(entry.id(), owner);
+    }
+
+    private void remove(StreamId id, Consumer owner) {
+        rows.remove(pendingKey(id));
+        rows.remove(ownKey(owner.name(), id));
         changePending(owner, -1);
     }
 

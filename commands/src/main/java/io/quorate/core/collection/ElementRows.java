@@ -25,6 +25,11 @@ record ElementRows(Transaction transaction, Key key, long generation) {
         return transaction.row(key.element(generation, element)).orElse(null);
     }
 
+    /// The values of some elements, null for each that does not exist. Missing rows are fetched together.
+    byte[] @Nullable [] getAll(List<byte[]> elements) {
+        return transaction.rows(of(elements));
+    }
+
     /// The rows of some elements, which need not exist.
     List<RowKey> of(List<byte[]> elements) {
         List<RowKey> rows = new ArrayList<>(elements.size());
@@ -219,6 +224,17 @@ record ElementRows(Transaction transaction, Key key, long generation) {
             if (next.size() < Scan.LOOKED_ROWS_MAX) return found;
             start = behind(next.getLast().key());
         }
+    }
+
+    /// As above, in another form.
+    <T> List<T> few(byte[] from, byte[] to, RowReader<T> reader) {
+        var shown = new RowReader.Row();
+        List<T> all = new ArrayList<>();
+        for (Element each : few(from, to)) {
+            var row = new Page.Row(key.element(generation, each.key()), each.value(), each.value().length);
+            all.add(reader.read(shown.at(row)));
+        }
+        return all;
     }
 
     static Element element(RowReader.Row row) {

@@ -347,10 +347,11 @@ public final class Members {
         if (few != null || isByValue()) return new Portion(all(), 0);
         // A field at the last place has moved if the hash got its first deadline since the portion before.
         long from = times != null && place == Places.LAST ? place - 1 : place;
-        Places.Portion portion = Places.from(rows(), NO_BYTES, end(), from, head.portion(countMax));
+        Places.Portion<Member> portion =
+                Places.from(rows(), NO_BYTES, end(), from, head.portion(countMax), Members::member);
         // With deadlines there is no field at the last place.
         long next = times != null && portion.next() == Places.LAST ? 0 : portion.next();
-        return new Portion(shown(members(portion.elements())), next);
+        return new Portion(shown(portion.elements()), next);
     }
 
     /// @param members some of this collection, in a list that may be changed

@@ -1,6 +1,9 @@
 package io.quorate.core.collection;
 
 import io.quorate.core.partition.KeyHash;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.RowReader;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -19,7 +22,9 @@ final class Places {
     /// Elements from a place in the order.
     ///
     /// @param next where the next portion begins; 0 at the end
-    record Portion(List<Element> elements, long next) {}
+    record Portion<T>(List<T> elements, long next) {}
+
+    private record Placed<T>(long place, T element) {}
 
     private Places() {}
 
@@ -49,35 +54,31 @@ final class Places {
 
     /// The elements from a place. Those that share a place are never parted: a cursor cannot point between them.
     ///
-    /// @param countMax number wanted, at least 1; more are returned if they share a place
-    static Portion from(ElementRows rows, byte[] prefix, long place, int countMax) {
-        byte[] end = prefix.length == 0 ? prefix : new byte[] {(byte) (prefix[0] + 1)};
-        return from(rows, prefix, end, place, countMax);
-    }
-
-    /// As above, for elements in front of an end.
-    ///
     /// @param end no bytes for the end of the rows
-    static Portion from(ElementRows rows, byte[] prefix, byte[] end, long place, int countMax) {
-        if (place < 0 || place >= END) return new Portion(List.of(), 0);
-        List<Element> found = rows.range(at(prefix, place), end, countMax + 1);
-        if (found.size() <= countMax) return new Portion(found, 0);
-        long next = placeOf(found.getLast(), prefix);
-        if (next > place) {
-            found.removeIf(element -> placeOf(element, prefix) >= next);
-            return new Portion(found, next);
+    /// @param countMax number wanted, at least 1; more are returned if they share a place
+    static <T> Portion<T> from(
+            ElementRows rows, byte[] prefix, byte[] end, long place, int countMax, RowReader<T> reader) {
+        if (place < 0 || place >= END) return new Portion<>(List.of(), 0);
+        List<Placed<T>> found = rows.range(
+                at(prefix, place), end, countMax + 1, row -> new Placed<>(placeOf(row, prefix), reader.read(row)));
+        long next = found.size() <= countMax ? END : found.getLast().place();
+        if (next == place) {
+            byte[] behind = place == LAST ? end : at(prefix, place + 1);
+            return new Portion<>(rows.few(at(prefix, place), behind, reader), place + 1);
         }
-        byte[] behind = place + 1 == END ? end : at(prefix, place + 1);
-        return new Portion(rows.few(at(prefix, place), behind), place + 1);
+        List<T> elements = new ArrayList<>(found.size());
+        for (Placed<T> each : found) if (each.place() < next) elements.add(each.element());
+        return new Portion<>(elements, next == END ? 0 : next);
     }
 
     private static byte[] at(byte[] prefix, long place) {
         return ElementRows.join(prefix, bytes(place));
     }
 
-    private static long placeOf(Element element, byte[] prefix) {
+    private static long placeOf(RowReader.Row row, byte[] prefix) {
+        int from = row.keyFrom() + Key.ELEMENT_PREFIX + prefix.length;
         long place = 0;
-        for (int i = prefix.length; i < prefix.length + BYTES; i++) place = place << 8 | element.key()[i] & 0xff;
+        for (int i = from; i < from + BYTES; i++) place = place << 8 | row.keyBytes()[i] & 0xff;
         return place;
     }
 }

@@ -226,8 +226,8 @@ final class RankIndex {
         put(BUCKETS, target.withMore(to));
         Span group = containing(GROUPS, from);
         if (group.hasBehindFirst(to)) return true;
-        put(GROUPS, group.withLess(group.first()));
         put(GROUPS, containing(GROUPS, to).withMore(to));
+        put(GROUPS, group.withLess(group.first()));
         return true;
     }
 

@@ -98,13 +98,16 @@ public final class Ranking implements Ranked {
     /// @param countMax number wanted, at least 1
     public Portion from(long place, int countMax) {
         if (few != null) return new Portion(range(0, count()), 0);
-        List<Scored> found = new ArrayList<>();
-        Places.Portion portion = Places.from(rows(), MEMBERS, place, head.portion(countMax));
-        for (Element element : portion.elements()) {
-            found.add(new Scored(
-                    Places.nameOf(element.key(), MEMBERS), Double.longBitsToDouble(Scored.number(element.value(), 0))));
-        }
-        return new Portion(found, portion.next());
+        Places.Portion<Scored> portion = Places.from(
+                rows(),
+                MEMBERS,
+                RankIndex.ELEMENTS,
+                place,
+                head.portion(countMax),
+                row -> new Scored(
+                        row.key(Key.ELEMENT_PREFIX + MEMBERS.length + Places.BYTES),
+                        Double.longBitsToDouble(Scored.number(row.valueBytes(), row.valueFrom()))));
+        return new Portion(portion.elements(), portion.next());
     }
 
     // ---- One member ----
@@ -136,8 +139,12 @@ public final class Ranking implements Ranked {
     ///
     /// @param given not NaN; -0 is stored as 0
     public void put(byte[] member, double given) {
+        put(member, score(member), given);
+    }
+
+    /// As above, for a caller that has read the member's score.
+    public void put(byte[] member, @Nullable Double former, double given) {
         double score = given + 0.0;
-        Double former = score(member);
         if (former != null && former == score) return;
         var scored = new Scored(member, score);
         if (former != null) {
@@ -186,8 +193,9 @@ public final class Ranking implements Ranked {
         if (!isMany) require(members);
         int next = 0;
         for (; next < members.size() && (few != null || !isMany); next++) {
-            Double score = choice.score(next, score(members.get(next)));
-            if (score != null) put(members.get(next), score);
+            Double former = score(members.get(next));
+            Double score = choice.score(next, former);
+            if (score != null) put(members.get(next), former, score);
         }
         if (next == members.size()) return;
         List<RowKey> rows = rowsOf(members.subList(next, members.size()));

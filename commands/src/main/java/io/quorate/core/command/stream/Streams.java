@@ -234,7 +234,7 @@ public final class Streams {
         if (stream == null) throw new Refusal(Errors.NO_SUCH_KEY);
         if (id.isBelow(stream.highestDeleted())) throw tooLow("current max_deleted_entry_id");
         if (stream.count() > 0) {
-            if (id.isBelow(stream.lastEntry())) throw tooLow("the target stream top item");
+            if (id.isBelow(stream.last()) && id.isBelow(stream.lastEntry())) throw tooLow("the target stream top item");
             if (addedCount >= 0 && addedCount < stream.count()) {
                 throw new Refusal("ERR The entries_added specified in XSETID is smaller than the target stream length");
             }

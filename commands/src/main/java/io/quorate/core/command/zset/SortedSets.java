@@ -227,7 +227,7 @@ public final class SortedSets {
         Double former = ranking.score(execution.argument(3));
         double score = former == null ? increment : former + increment;
         if (Double.isNaN(score)) throw new Refusal(ScoreUpdate.NOT_A_NUMBER);
-        ranking.put(execution.argument(3), score);
+        ranking.put(execution.argument(3), former, score);
         ranking.save();
         return new Reply.Real(score);
     }
@@ -372,11 +372,12 @@ public final class SortedSets {
     }
 
     private static List<Reply> flat(List<Scored> members, boolean withScores) {
+        Scored[] all = members.toArray(Scored[]::new);
         long bytes = 0;
-        for (Scored scored : members) bytes += scored.member().length;
+        for (Scored scored : all) bytes += scored.member().length;
         int shift = withScores ? 1 : 0;
-        return new LazyReplies(members.size() << shift, bytes, index -> {
-            Scored scored = members.get(index >> shift);
+        return new LazyReplies(all.length << shift, bytes, index -> {
+            Scored scored = all[index >> shift];
             return (index & shift) == 0 ? Reply.bulk(scored.member()) : new Reply.Real(scored.score());
         });
     }
