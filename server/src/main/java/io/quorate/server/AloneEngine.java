@@ -45,6 +45,7 @@ final class AloneEngine implements Engine {
                 tables,
                 OriginFile.read(storage.folder()),
                 SeriesFile.identity(storage.folder()));
+        shard.keepWayBack(storage.keepsWayBack());
         terms.services().serve(shard);
     }
 

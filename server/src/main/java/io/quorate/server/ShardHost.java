@@ -581,6 +581,14 @@ final class ShardHost implements Host {
                                 .orElse(outcomes.getFirst())));
     }
 
+    @Override
+    public void finishUpgrade(Consumer<Optional<String>> then) {
+        aside(storage::finishUpgrade, failure -> {
+            if (failure.isEmpty()) shard().keepWayBack(false);
+            then.accept(failure);
+        });
+    }
+
     private void saved(Consumer<OrderedStore.Outcome> then, OrderedStore.Outcome outcome) {
         if (outcome instanceof OrderedStore.Outcome.Done) checkpoints.saved();
         then.accept(outcome);

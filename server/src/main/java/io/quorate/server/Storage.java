@@ -202,6 +202,27 @@ final class Storage implements AutoCloseable {
         }
     }
 
+    /// True if the last release can open a single node's folder. A new folder has no use for that.
+    boolean keepsWayBack() {
+        try {
+            if (data.isNew()) data.finishUpgrade();
+            return !data.isUpgraded();
+        } catch (IOException failure) {
+            NodeLog.warn("upgrade.not-finished", "why", failure);
+            return true;
+        }
+    }
+
+    /// See [DataFolder#finishUpgrade()]. Returns as [#needsShards].
+    Optional<String> finishUpgrade() {
+        try {
+            data.finishUpgrade();
+            return Optional.empty();
+        } catch (IOException failure) {
+            return Optional.of("the data folder cannot be written: " + failure);
+        }
+    }
+
     /// The file that names the node and its cluster.
     StandingFile standing() {
         return data.standing();

@@ -42,8 +42,11 @@ import org.jspecify.annotations.Nullable;
 /// overflow/  replies that slow clients have not read yet, in files that are unlinked once they are open
 /// ```
 public final class DataFolder implements AutoCloseable {
-    /// Increased when the last release could not read the folders of this one.
-    static final int FORMAT_VERSION = 10;
+    /// Increased when the last release could not read the folders of this one. See [#finishUpgrade()].
+    static final int FORMAT_VERSION = 11;
+
+    /// The format of the last release, which a folder gets when it is opened.
+    private static final int RELEASED_VERSION = 10;
 
     /// The format of the first release. Later formats have only added to it, so no row needs a migration.
     private static final int OLDEST_VERSION = 3;
@@ -76,6 +79,7 @@ public final class DataFolder implements AutoCloseable {
 
     private final Path folder;
     private final FolderLock lock;
+    private boolean isNew;
 
     private DataFolder(Path folder, FolderLock lock) {
         this.folder = folder;
@@ -134,13 +138,29 @@ public final class DataFolder implements AutoCloseable {
     }
 
     void endRecovery() throws IOException {
-        markCurrent();
+        markReleased();
     }
 
-    /// Gives the folder the current format. FORMAT changes last, so a crash leaves a folder of either format.
-    private void markCurrent() throws IOException {
+    /// Gives the folder the last release's format. FORMAT changes last, so a crash leaves a folder of either format.
+    private void markReleased() throws IOException {
         if (Files.notExists(folder.resolve(SHARD_COUNT))) writeShardCount(1);
-        writeFormat(FORMAT_WORDS + FORMAT_VERSION);
+        writeFormat(FORMAT_WORDS + RELEASED_VERSION);
+    }
+
+    /// Has the last release refuse the folder, before a single node writes what that release cannot read. In a
+    /// cluster the feature level does so. Durable when the call returns.
+    public synchronized void finishUpgrade() throws IOException {
+        if (!isUpgraded()) writeFormat(FORMAT_WORDS + FORMAT_VERSION);
+    }
+
+    /// True if this process has made the folder.
+    public boolean isNew() {
+        return isNew;
+    }
+
+    /// True after [#finishUpgrade()].
+    public boolean isUpgraded() throws IOException {
+        return (FORMAT_WORDS + FORMAT_VERSION).equals(format());
     }
 
     /// Locks a folder and creates its missing parts. The caller has made sure that any content is a node's.
@@ -295,10 +315,11 @@ public final class DataFolder implements AutoCloseable {
             throw new UnusableStoreException("the recovery of data folder " + folder
                     + " was interrupted: run `quorate recover " + folder + "` again");
         }
-        int version = format() == null ? 0 : requireKnownFormat();
+        isNew = format() == null;
+        int version = isNew ? 0 : requireKnownFormat();
         // A folder that has lost its file SHARDS must not pass for one with a single shard.
         boolean isDamaged = version >= SHARDS_VERSION && Files.notExists(folder.resolve(SHARD_COUNT));
-        if (version < FORMAT_VERSION && !isDamaged) markCurrent();
+        if (version < RELEASED_VERSION && !isDamaged) markReleased();
         Files.createDirectories(log());
         Files.createDirectories(rows());
         SyncedFiles.syncFolder(folder);

@@ -84,7 +84,9 @@ public final class Restore {
     private static void complete(Path target) throws IOException, UnusableStoreException {
         OriginFile.draw(target);
         SyncedFiles.syncFolder(target);
-        DataFolder.take(target).close();
+        try (DataFolder folder = DataFolder.take(target)) {
+            folder.finishUpgrade(); // the rows may be in any form that this release writes
+        }
     }
 
     private static void undo(Path target, Exception failure) {

@@ -129,11 +129,23 @@ class DataFolderTest {
     }
 
     @Test
+    void onlyTheEndOfAnUpgradeGivesAFolderAFormatThatTheLastReleaseRefuses() throws Exception {
+        try (DataFolder folder = DataFolder.open(temp)) {
+            assertThat(folder.isUpgraded()).isFalse();
+            folder.finishUpgrade();
+        }
+        try (DataFolder folder = DataFolder.open(temp)) {
+            assertThat(folder.isUpgraded()).isTrue();
+        }
+        assertThat(temp.resolve("FORMAT")).hasContent("quorate data 11");
+    }
+
+    @Test
     void aNewerVersionIsRefused() throws Exception {
-        Files.writeString(temp.resolve("FORMAT"), "quorate data 11\n");
+        Files.writeString(temp.resolve("FORMAT"), "quorate data 12\n");
 
         refused(
-                "says format 11, and this program knows 3 to 10",
+                "says format 12, and this program knows 3 to 11",
                 "start the version of Quorate that wrote the folder, or a later one");
     }
 
@@ -141,7 +153,7 @@ class DataFolderTest {
     void anOlderVersionIsRefused() throws Exception {
         Files.writeString(temp.resolve("FORMAT"), "quorate data 1\n");
 
-        refused("says format 1, and this program knows 3 to 10", "start the version of Quorate that wrote the folder");
+        refused("says format 1, and this program knows 3 to 11", "start the version of Quorate that wrote the folder");
     }
 
     @Test

@@ -48,8 +48,20 @@ public final class Launched implements AutoCloseable {
         return run(Main.class, flags, words);
     }
 
+    /// Starts a `quorate` command of any release.
+    public static Launched runOf(String classPath, String... words) throws IOException {
+        return run(classPath, Main.class, List.of(), words);
+    }
+
     /// Starts another program with the flags of a node.
     static Launched run(Class<?> main, List<String> flags, String... words) throws IOException {
+        List<String> all = new ArrayList<>(ClassArchive.flags());
+        all.addAll(flags);
+        return run(System.getProperty("java.class.path"), main, all, words);
+    }
+
+    private static Launched run(String classPath, Class<?> main, List<String> flags, String... words)
+            throws IOException {
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--enable-native-access=ALL-UNNAMED",
@@ -57,9 +69,8 @@ public final class Launched implements AutoCloseable {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1", // runs only for seconds
                 "-Xmx256m"));
-        command.addAll(ClassArchive.flags());
         command.addAll(flags);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        command.addAll(List.of("-cp", classPath, main.getName()));
         command.addAll(List.of(words));
         return new Launched(command);
     }

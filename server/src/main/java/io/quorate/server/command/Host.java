@@ -116,6 +116,11 @@ public interface Host {
     /// @param then receives the worst outcome, on this shard's thread
     void save(Consumer<OrderedStore.Outcome> then);
 
+    /// Ends a single node's way back to the last release.
+    ///
+    /// @param then receives why that has failed, or nothing, on the shard's thread
+    void finishUpgrade(Consumer<Optional<String>> then);
+
     /// Backs up all data of the node, or of its whole cluster, to a folder that does not exist yet.
     ///
     /// @param then receives the outcome, on the shard's thread

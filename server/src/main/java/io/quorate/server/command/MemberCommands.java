@@ -135,8 +135,12 @@ record MemberCommands(Host host) {
 
     private Reply finishUpgrade(Execution execution) {
         if (!execution.says(2, "FINISH")) throw new Refusal(Errors.SYNTAX);
-        if (host.membership().isEmpty()) return Reply.bulk("a single node has no upgrade to finish");
-        return rearrange(execution, new Rearrangement.FinishUpgrade());
+        if (host.membership().isPresent()) return rearrange(execution, new Rearrangement.FinishUpgrade());
+        var reply = new Reply.Later();
+        execution.effect(() -> host.finishUpgrade(failure -> reply.complete(() -> failure.isPresent()
+                ? new Reply.Error("ERR nothing was done: " + failure.get())
+                : Reply.bulk("the upgrade is finished: older releases are refused"))));
+        return reply;
     }
 
     private Reply rewind(Execution execution) {
