@@ -26,7 +26,7 @@ public final class Head {
     public static final int SET = 4;
     /// The type of a sorted set.
     public static final int SORTED_SET = 5;
-    /// The type of a stream. The numbers 6 and 8 are taken: see [#STRING_IN_ROWS] and [#HASH_WITH_TIMES].
+    /// The type of a stream. The numbers 6, 8 and 9 are taken by other forms of strings, hashes and lists.
     public static final int STREAM = 7;
     /// The highest code of a type: the two bits above it are flags.
     public static final int TYPE_MAX = 63;
@@ -47,6 +47,9 @@ public final class Head {
     private static final int STRING_IN_ROWS = 6;
     /// Stored instead of [#HASH] if fields expire.
     private static final int HASH_WITH_TIMES = 8;
+
+    /// Stored instead of [#LIST] if the positions have gaps, so that the last release cannot misread them.
+    private static final int LIST_WITH_GAPS = 9;
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
@@ -95,6 +98,11 @@ public final class Head {
         Head head = of(type == STRING ? STRING_IN_ROWS : type, deadlineMillis, Long.BYTES, rest);
         putLong(head.row, head.valueOffset(), generation);
         return head;
+    }
+
+    /// A list whose positions have gaps. Parameters as of [#collection].
+    public static Head listWithGaps(long deadlineMillis, long generation, byte[] rest) {
+        return collection(LIST_WITH_GAPS, deadlineMillis, generation, rest);
     }
 
     /// A hash whose fields may have deadlines.
@@ -155,14 +163,21 @@ public final class Head {
 
     /// True if a type may have this code.
     public static boolean isType(int code) {
-        return 0 < code && code <= TYPE_MAX && code != STRING_IN_ROWS && code != HASH_WITH_TIMES;
+        return 0 < code && code <= TYPE_MAX && typeOf(code) == code;
     }
 
     /// The code of the value's type, such as [#HASH].
     public int type() {
-        int form = form();
-        if (form == HASH_WITH_TIMES) return HASH;
-        return form == STRING_IN_ROWS ? STRING : form;
+        return typeOf(form());
+    }
+
+    private static int typeOf(int form) {
+        return switch (form) {
+            case STRING_IN_ROWS -> STRING;
+            case HASH_WITH_TIMES -> HASH;
+            case LIST_WITH_GAPS -> LIST;
+            default -> form;
+        };
     }
 
     private int form() {
@@ -207,6 +222,11 @@ public final class Head {
     /// True for a hash whose fields have or had deadlines.
     public boolean hasTimes() {
         return form() == HASH_WITH_TIMES;
+    }
+
+    /// True for a list whose positions have gaps.
+    public boolean hasGaps() {
+        return form() == LIST_WITH_GAPS;
     }
 
     /// The first deadline of a hash's field, milliseconds since 1970; [#NO_DEADLINE] if no field has one.

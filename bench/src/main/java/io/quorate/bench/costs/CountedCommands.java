@@ -92,7 +92,8 @@ final class CountedCommands implements AutoCloseable {
     private Reply piece(Command.Body body, byte[][] arguments) throws InterruptedException {
         var fetched = new Fetched(rows.appliedLsn());
         while (true) {
-            var transaction = new Transaction(rows, fetched, HybridTime.of(BEGAN_MILLIS + runs, 0), Rules.ALL);
+            var transaction = new Transaction(rows, fetched, HybridTime.of(BEGAN_MILLIS + runs, 0), Rules.ALL)
+                    .upgraded(() -> true);
             var execution = new Execution(arguments, transaction, () -> 1, runs);
             try {
                 Reply reply = body.execute(execution);

@@ -167,6 +167,11 @@ final class CollectionHead {
         return Head.hashWithTimes(deadlineMillis, rows.generation(), fieldDeadlineMillis, rest.toByteArray());
     }
 
+    /// As [#with(ByteSink)], for a list whose [Positions] have gaps.
+    Head withGaps(ByteSink rest) {
+        return Head.listWithGaps(deadlineMillis, rows.generation(), rest.toByteArray());
+    }
+
     /// Writes the head if anything has changed since the last call; deletes the key if no elements are left.
     ///
     /// @param head made only if it is written

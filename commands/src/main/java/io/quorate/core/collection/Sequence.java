@@ -2,6 +2,7 @@ package io.quorate.core.collection;
 
 import static io.quorate.core.collection.InlineElements.Form.NAME;
 
+import io.quorate.core.rule.Rules;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.NotResidentException;
@@ -19,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ```
 /// rest of the head: | traits u8 | count varint | bytes varint | and if they are few: (value sized) ... |
-///                                                             | else: position of the first, signed varint |
-/// element:          | position i64, so that they lie in order | -> value
+///                                                             | else: their positions |
+/// element:          | position | -> value
 /// ```
 ///
-/// Positions have no gaps, so that an index gives the position directly. An insertion or removal in the middle moves
-/// the elements on the shorter side.
+/// An insertion or removal in the middle moves the elements up to the nearest place where the [Positions] can change.
+/// If that is far, and the list has few runs, it begins a new run instead.
 ///
 /// Changes to elements are part of the transaction at once; [#save()] adds the changed head.
 public final class Sequence {
@@ -40,6 +41,15 @@ public final class Sequence {
     /// Most elements that are looked up one by one: the row cache may have them, and a seek costs as much as they do.
     private static final int LOOKED_UP_MAX = 16;
 
+    /// Most elements that are moved to spare a run.
+    private static final int SHIFTED_MAX = 16;
+
+    /// Runs from which on an edit begins no other. Each change of the list writes all of them.
+    private static final int RUNS_MAX = 128;
+
+    /// Most removed elements that may leave a gap each.
+    private static final int GAPS_AT_ONCE_MAX = 16;
+
     private static final byte[] NO_BYTES = new byte[0];
 
     /// Builds a list.
@@ -54,8 +64,8 @@ public final class Sequence {
     /// All elements if they lie in the head row; else null.
     private @Nullable InlineElements few;
 
-    /// Position of the first element, if the elements lie in rows.
-    private long first;
+    /// Null if the elements lie in the head row.
+    private @Nullable Positions positions;
 
     /// Reads the list of a key.
     ///
@@ -69,7 +79,7 @@ public final class Sequence {
         }
         ByteSource rest = head.read(stored);
         few = head.readElements(NAME, stored, rest);
-        if (few == null) first = rest.getSignedVarint();
+        if (few == null) positions = Positions.read(rest, count());
     }
 
     /// Number of elements.
@@ -98,7 +108,7 @@ public final class Sequence {
             return rows().get(element(index));
         } catch (NotResidentException _) {
             int count = Math.clamp(NEIGHBOUR_BYTES * count() / Math.max(1, bytes()), 1, NEIGHBOURS_MAX);
-            long from = index - Math.floorMod(first + index, count); // many reads share a fetch
+            long from = index - Math.floorMod(positions().first() + index, count); // many reads share a fetch
             var _ = rows().range(element(from), element(from + count), count);
             return rows().get(element(index));
         }
@@ -117,7 +127,7 @@ public final class Sequence {
         List<byte[]> elements = new ArrayList<>((int) (to - from));
         for (long index = from; index < to; index++) elements.add(element(index));
         List<byte[]> values = new ArrayList<>(elements.size());
-        for (byte[] value : transaction.rows(rows().of(elements))) values.add(Objects.requireNonNull(value));
+        for (byte[] value : rows().getAll(elements)) values.add(Objects.requireNonNull(value));
         return values;
     }
 
@@ -166,7 +176,7 @@ public final class Sequence {
     ///
     /// @param index 0 to [#count()]
     public void insert(long index, byte[] value) {
-        if (few == null) makeRoom(index);
+        if (few == null) makeRoom(index, roomFor(index));
         head.change(1, value.length);
         head.mark(Traits.ofLength(value.length));
         write(index, value);
@@ -182,55 +192,101 @@ public final class Sequence {
             List<byte[]> all = few.list(0, few.count(), few::name);
             all.add((int) index, value);
             head.spread();
-            first = 0;
+            positions = Positions.from(0, all.size());
             few = null;
-            for (int i = 0; i < all.size(); i++) rows().put(element(i), all.get(i));
+            put(0, all);
         }
     }
 
-    private void makeRoom(long index) {
-        boolean isFrontShorter = index < count() - index;
-        List<byte[]> moved = isFrontShorter ? range(0, index) : range(index, count());
-        long offset = isFrontShorter ? 0 : index + 1;
-        if (isFrontShorter) first--;
-        for (int i = 0; i < moved.size(); i++) rows().put(element(offset + i), moved.get(i));
+    /// Number of elements that [#insert] would move.
+    public long touchedByInserting(long index) {
+        return few == null ? Math.abs(roomFor(index) - index) : 0;
+    }
+
+    /// The index at which an insertion gets its position.
+    private long roomFor(long index) {
+        if (index == 0 || index == count()) return index;
+        long nearest = positions().nearestRoom(index);
+        return beginsRun(Math.abs(nearest - index)) && positions().fits(index) ? index : nearest;
+    }
+
+    /// True if an edit begins a run, instead of moving so many elements.
+    private boolean beginsRun(long shiftedCount) {
+        Rules rules = transaction.rules();
+        return transaction.isUpgraded()
+                && shiftedCount > rules.limit(SHIFTED_MAX, 1)
+                && positions().runCount() < rules.limit(RUNS_MAX, 2);
+    }
+
+    private void makeRoom(long index, long room) {
+        List<byte[]> moved = range(Math.min(room, index), Math.max(room, index));
+        positions().insert(room);
+        put(room < index ? room : index + 1, moved);
+    }
+
+    private void put(long from, List<byte[]> values) {
+        for (int i = 0; i < values.size(); i++) rows().put(element(from + i), values.get(i));
     }
 
     /// Removes elements.
     ///
     /// @param indices in ascending order, each once
     public void remove(List<Long> indices) {
-        if (indices.isEmpty()) return;
-        long lowest = indices.getFirst();
-        long highest = indices.getLast();
         if (few != null) {
             for (int i = 0; i < indices.size(); i++) drop(indices.get(i) - i, indices.get(i) - i + 1);
             return;
         }
-        if (highest + 1 < count() - lowest) removeFromFront(indices, highest);
-        else removeFromBack(indices, lowest);
+        for (List<Long> some : groupsOf(indices)) {
+            Shift shift = shiftFor(some);
+            List<byte[]> kept = without(some, range(shift.from, shift.to), shift.from);
+            long gap = shift.isForward ? shift.from : shift.to - some.size();
+            free(gap, gap + some.size());
+            put(shift.from, kept);
+        }
     }
 
-    /// Number of elements that [#remove] would move or remove.
+    /// About as many elements as [#remove] would move or remove.
     public long touchedByRemoving(List<Long> indices) {
-        if (indices.isEmpty()) return 0;
-        return Math.min(indices.getLast() + 1, count() - indices.getFirst());
+        if (few != null) return 0;
+        return groupsOf(indices).stream()
+                .map(this::shiftFor)
+                .mapToLong(shift -> shift.to - shift.from)
+                .sum();
     }
 
-    /// Moves the elements in front of the last removed one towards the end.
-    private void removeFromFront(List<Long> indices, long highest) {
-        List<byte[]> kept = without(indices, range(0, highest + 1), 0);
-        for (int i = 0; i < indices.size(); i++) rows().remove(element(i));
-        first += indices.size();
-        for (int i = 0; i < kept.size(); i++) rows().put(element(i), kept.get(i));
+    /// The indices that are removed together, the highest first. Few are removed one by one, which leaves the
+    /// elements between them alone.
+    private List<List<Long>> groupsOf(List<Long> indices) {
+        if (indices.isEmpty()) return List.of();
+        boolean areApart = transaction.isUpgraded() && indices.size() <= GAPS_AT_ONCE_MAX;
+        return areApart ? indices.reversed().stream().map(List::of).toList() : List.of(indices);
     }
 
-    /// Moves the elements behind the first removed one towards the front.
-    private void removeFromBack(List<Long> indices, long lowest) {
-        long countBefore = count();
-        List<byte[]> kept = without(indices, range(lowest, countBefore), lowest);
-        for (int i = 0; i < indices.size(); i++) rows().remove(element(countBefore - 1 - i));
-        for (int i = 0; i < kept.size(); i++) rows().put(element(lowest + i), kept.get(i));
+    /// The elements with `from <= index < to`, which close ranks.
+    ///
+    /// @param isForward true if they move towards the end of the list, and free the first positions
+    private record Shift(long from, long to, boolean isForward) {}
+
+    private Shift shiftFor(List<Long> removed) {
+        long from = removed.getFirst();
+        long to = removed.getLast() + 1;
+        long start = positions().startOfRun(from);
+        long end = positions().endOfRun(to - 1);
+        if (beginsRun(Math.min(from - start, end - to))) return new Shift(from, to, true);
+        return from - start < end - to ? new Shift(start, to, true) : new Shift(from, end, false);
+    }
+
+    /// Deletes the rows of elements that are not counted any more. An empty list has no rows: they are deleted with
+    /// their generation.
+    private void free(long from, long to) {
+        if (count() == 0) {
+            head.gather();
+            few = new InlineElements(NAME);
+            positions = null;
+            return;
+        }
+        for (long index = from; index < to; index++) rows().remove(element(index));
+        positions().remove(from, to);
     }
 
     private List<byte[]> without(List<Long> indices, List<byte[]> all, long offset) {
@@ -263,9 +319,12 @@ public final class Sequence {
     }
 
     private void drop(long from, long to) {
-        // The key of an empty list is deleted, and the rows later with their generation.
-        if (from < to && few == null && to - from == count()) head.change(-count(), -bytes());
-        else take(from, to);
+        if (from < to && few == null && to - from == count()) {
+            head.change(-count(), -bytes());
+            free(from, to);
+        } else {
+            take(from, to);
+        }
     }
 
     /// Removes a range of elements, and returns them. If they lie in rows, it must be at one of the two ends.
@@ -273,12 +332,8 @@ public final class Sequence {
         List<byte[]> taken = range(from, to);
         if (taken.isEmpty()) return taken;
         for (byte[] value : taken) head.change(-1, -value.length);
-        if (few != null) {
-            few.remove((int) from, (int) to);
-        } else if (count() > 0) {
-            for (long index = from; index < to; index++) rows().remove(element(index));
-            if (from == 0) first += to;
-        }
+        if (few != null) few.remove((int) from, (int) to);
+        else free(from, to);
         return taken;
     }
 
@@ -290,16 +345,20 @@ public final class Sequence {
     /// The head of a key with these elements.
     Head head() {
         ByteSink rest = head.write(few == null ? Long.BYTES : few.bytes());
-        if (few == null) rest.putSignedVarint(first);
+        if (few == null) positions().writeTo(rest);
         else few.writeTo(rest);
-        return head.with(rest);
+        return few == null && positions().hasGaps() ? head.withGaps(rest) : head.with(rest);
     }
 
     private ElementRows rows() {
         return head.rows();
     }
 
+    private Positions positions() {
+        return Objects.requireNonNull(positions);
+    }
+
     private byte[] element(long index) {
-        return Scored.bytes(first + index ^ Long.MIN_VALUE); // in unsigned order
+        return positions().element(index);
     }
 }

@@ -74,10 +74,11 @@ class CollectionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {20, 300})
-    void aSequenceAgreesWithAList(int usualCount) {
+    @CsvSource({"20, true", "300, true", "300, false"})
+    void aSequenceAgreesWithAList(int usualCount, boolean isUpgraded) {
         var random = new SplittableRandom(usualCount);
         var shelf = new Shelf();
+        if (!isUpgraded) shelf.keepWayBack();
         List<String> expected = new ArrayList<>();
         for (int step = 0; step < STEPS; step++) {
             int kind = random.nextInt(10);

@@ -33,6 +33,7 @@ final class Shelf {
     private final List<WriteSet> unapplied = new ArrayList<>();
     private long lsn;
     private boolean isCold;
+    private boolean isUpgraded = true;
 
     Shelf() {
         this(RowMemory.rangeBytesMax(COMMAND_BYTES_MAX));
@@ -49,13 +50,18 @@ final class Shelf {
         isCold = keeps;
     }
 
+    /// Has later transactions write only the forms of the last release.
+    void keepWayBack() {
+        isUpgraded = false;
+    }
+
     /// Runs something on the key in a transaction.
     <T> T run(BiFunction<Transaction, @Nullable Head, T> action) {
         lsn++;
         store.isWarm = !isCold && lsn % 3 != 0;
         var fetched = new Fetched(rows.appliedLsn());
         for (int i = 0; i < FETCHES_MAX; i++) {
-            var transaction = new Transaction(rows, fetched, lsn << 16, Rules.ALL);
+            var transaction = new Transaction(rows, fetched, lsn << 16, Rules.ALL).upgraded(() -> isUpgraded);
             try {
                 T result = action.apply(transaction, transaction.head(key));
                 if (transaction.isReadOnly()) lsn--;

@@ -53,6 +53,7 @@ public final class CommandRunner {
     /// Runs between two pieces of a command.
     private Runnable between = () -> {};
     private boolean isInTransaction;
+    private boolean isUpgraded = true;
     private int database;
     private final KeyEvents keyEvents = new KeyEvents();
 
@@ -79,6 +80,11 @@ public final class CommandRunner {
     /// The events of the keys.
     public KeyEvents keyEvents() {
         return keyEvents;
+    }
+
+    /// Has later commands write only the forms of the last release.
+    public void keepWayBack() {
+        isUpgraded = false;
     }
 
     /// Sets an action to run between two pieces of a command.
@@ -128,7 +134,9 @@ public final class CommandRunner {
     private Reply runPiece(Command.Body piece, byte[][] arguments) {
         var fetched = new Fetched(rows.appliedLsn());
         for (int run = 0; run < RUNS_MAX; run++) {
-            var transaction = new Transaction(rows, fetched, time(), Rules.ALL).noting(keyEvents);
+            var transaction = new Transaction(rows, fetched, time(), Rules.ALL)
+                    .noting(keyEvents)
+                    .upgraded(() -> isUpgraded);
             var alone = new Execution(arguments, transaction, () -> 1, seed, database);
             Execution execution = isInTransaction ? alone.part(arguments) : alone;
             Reply reply;

@@ -28,9 +28,12 @@ final class Burials {
     /// A write set is about to be applied to the rows.
     void writes(NavigableMap<RowKey, byte[]> rows, WriteSet writeSet) {
         for (WriteSet.Change change : writeSet.changes()) {
+            if (change instanceof WriteSet.Change.DeleteRange range && range.isOfGeneration())
+                trace.count("a collection is swept as a range");
             if (!(change instanceof WriteSet.Change.Put put)) continue;
             int kind = put.key().kind();
             if (kind == RowKey.BURIED_SPACE) buries(rows, writeSet, put.key());
+            if (kind == RowKey.HEAD_SPACE && Head.decode(put.value()).hasGaps()) trace.count("a list has gaps");
             if (kind != RowKey.HEAD_SPACE || !isBeingSwept(rows, put.key())) continue;
             if (Head.decode(put.value()).generation() != Head.NO_GENERATION) {
                 trace.count("a collection is written while a former one of its key is swept");

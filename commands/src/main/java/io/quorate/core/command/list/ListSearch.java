@@ -44,8 +44,7 @@ public final class ListSearch {
                         .flags(WRITE, DENYOOM)
                         .keys(KeyRange.one(1, RW, INSERT))
                         .since("2.2.0")
-                        .complexity("O(N) where N is the number of elements in front of the pivot, and of those on the"
-                                + " shorter side of it, which are moved")
+                        .complexity("O(N) where N is the number of elements in front of the pivot")
                         .summary("Inserts an element before or after another one.")
                         .syntax("key <BEFORE | AFTER> pivot element")
                         .examples("%list BEFORE %member %value")
@@ -110,7 +109,7 @@ public final class ListSearch {
             if (pivot.isEmpty()) return Reply.integer(-1);
             long index = pivot.getFirst() + (isBehind ? 1 : 0);
             byte[] element = execution.argument(4);
-            if (limits.makesAnew(execution, Math.min(index, count - index), count + 1)) {
+            if (limits.makesAnew(execution, sequence.touchedByInserting(index), count + 1)) {
                 Walk<byte[]> all = new IndexWalk(key, 0, index)
                         .then(Walk.of(List.of(element)))
                         .then(new IndexWalk(key, index, count));

@@ -87,6 +87,7 @@ class BuildingTest {
     void buildingInPiecesGivesTheSameValueAsInOne(String command, String question) {
         CommandRunner whole = runner(CommandRunner.Where.STORE);
         whole.enterTransaction();
+        runner.keepWayBack(); // a list with gaps would not be built anew
         fill(whole);
         fill(runner);
         runner.between(() -> pieces++);

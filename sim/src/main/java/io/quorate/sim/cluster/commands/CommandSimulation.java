@@ -37,6 +37,8 @@ public final class CommandSimulation {
             "a value is read from a client's own cache",
             "a wall clock jumps",
             "a watched key changed",
+            "a collection is swept as a range",
+            "a list has gaps",
             "an element is delivered to a waiting client",
             "batch refused by a full disk",
             "cold read",

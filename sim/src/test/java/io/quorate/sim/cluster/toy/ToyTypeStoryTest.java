@@ -93,7 +93,7 @@ class ToyTypeStoryTest {
     void itNeedsACodeAndANameOfItsOwn() {
         for (int code : new int[] {0, Head.HASH, 6, 8, Head.TYPE_MAX + 1})
             assertThatThrownBy(() -> with(new ToyType(code, "Quora-toy"))).hasMessageEndingWith("is not free");
-        assertThatThrownBy(() -> with(new ToyType(9, "HASH"))).hasMessageEndingWith("is not free");
+        assertThatThrownBy(() -> with(new ToyType(10, "HASH"))).hasMessageEndingWith("is not free");
     }
 
     @Test
