@@ -21,6 +21,7 @@ final class Places {
 
     /// Elements from a place in the order.
     ///
+    /// @param elements in a list that may be changed
     /// @param next where the next portion begins; 0 at the end
     record Portion<T>(List<T> elements, long next) {}
 
@@ -58,7 +59,7 @@ final class Places {
     /// @param countMax number wanted, at least 1; more are returned if they share a place
     static <T> Portion<T> from(
             ElementRows rows, byte[] prefix, byte[] end, long place, int countMax, RowReader<T> reader) {
-        if (place < 0 || place >= END) return new Portion<>(List.of(), 0);
+        if (place < 0 || place >= END) return new Portion<>(new ArrayList<>(), 0);
         List<Placed<T>> found = rows.range(
                 at(prefix, place), end, countMax + 1, row -> new Placed<>(placeOf(row, prefix), reader.read(row)));
         long next = found.size() <= countMax ? END : found.getLast().place();

@@ -334,6 +334,16 @@ class FieldExpiryTest {
     }
 
     @Test
+    void aCursorBehindAllPlacesEndsTheScanOfAHashThatHidesFields() {
+        var runner = new CommandRunner(CommandRunner.Where.STORE, 1_000);
+        for (int i = 0; i < 500; i++) run(runner, "HSET h field" + i + " 1");
+        for (int i = 0; i < 300; i++) run(runner, "HPEXPIRE h 5 FIELDS 1 field" + i);
+        runner.advance(6);
+        var page = (Reply.Array) runner.run(bytes("HSCAN"), bytes("h"), bytes(Long.toString(1L << 48)));
+        assertThat(((Reply.Array) page.elements().getLast()).elements()).isEmpty();
+    }
+
+    @Test
     void moreRandomFieldsThanAreLeftAreAllThatAreLeft() {
         var runner = new CommandRunner(CommandRunner.Where.DISK, 1_000);
         for (int i = 0; i < 2_000; i++) run(runner, "HSET h field" + i + " 1");
