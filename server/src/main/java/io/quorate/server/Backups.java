@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -40,9 +41,14 @@ final class Backups implements AutoCloseable {
         OrderedStore.Outcome run() throws IOException, UnusableStoreException;
     }
 
+    /// The parts of a backup that only the shard's thread may read.
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Present(byte[] users, boolean isUpgraded) {}
+
     private final Path data;
     private final LongSupplier alarmFreeBytes;
     private final Supplier<byte[]> users;
+    private final BooleanSupplier isUpgraded;
     private final SideThreads writing;
 
     private final S3Backups s3;
@@ -54,8 +60,15 @@ final class Backups implements AutoCloseable {
     /// @param data the node's data folder: a backup on the same disk must leave room for it
     /// @param alarmFreeBytes free space on that disk below which an alarm is raised
     /// @param users the present users, as a backup has them
-    Backups(Executor shardThread, Path data, LongSupplier alarmFreeBytes, Supplier<byte[]> users) {
+    /// @param isUpgraded see [Backup.Extras]
+    Backups(
+            Executor shardThread,
+            Path data,
+            LongSupplier alarmFreeBytes,
+            Supplier<byte[]> users,
+            BooleanSupplier isUpgraded) {
         this.users = users;
+        this.isUpgraded = isUpgraded;
         s3 = new S3Backups(shardThread);
         writing = new SideThreads("backup", 1, shardThread);
         this.data = data;
@@ -70,7 +83,7 @@ final class Backups implements AutoCloseable {
             long began = System.nanoTime();
             shard.checkpoint(outcome -> {
                 if (outcome instanceof OrderedStore.Outcome.Done) {
-                    byte[] present = users.get();
+                    Present present = present();
                     write(() -> made(folder, Backup.write(store, folder, extras(present)), began), end);
                 } else {
                     end.accept(outcome);
@@ -93,11 +106,19 @@ final class Backups implements AutoCloseable {
                 }
                 node.backUp((rows, told) -> write(() -> writer().write(rows), told), gaps, gathered -> {
                     // Not before: only now is the metadata known to have every acknowledged change.
-                    byte[] present = users.get();
+                    Present present = present();
                     write(() -> finish(folder, gathered, present, gaps.lines(), began), end);
                 });
             });
         });
+    }
+
+    private Present present() {
+        return new Present(users.get(), isUpgraded.getAsBoolean());
+    }
+
+    boolean isRunning() {
+        return isRunning;
     }
 
     /// The part that reaches S3.
@@ -117,8 +138,9 @@ final class Backups implements AutoCloseable {
 
             @Override
             public S3Backups.Work<Inventory.Files> files() {
-                byte[] present = users.get();
-                return () -> new Inventory.Files(new LibraryFile(data).content(), present);
+                Present present = present();
+                return () ->
+                        new Inventory.Files(new LibraryFile(data).content(), present.users(), present.isUpgraded());
             }
         };
         begin(then, end -> s3.make(place, gaps, sender, end));
@@ -153,8 +175,8 @@ final class Backups implements AutoCloseable {
         return DONE;
     }
 
-    private Backup.Extras extras(byte[] present) throws IOException {
-        return new Backup.Extras(new LibraryFile(data).content(), present);
+    private Backup.Extras extras(Present present) throws IOException {
+        return new Backup.Extras(new LibraryFile(data).content(), present.users(), present.isUpgraded());
     }
 
     private BackupWriter writer() {
@@ -163,7 +185,7 @@ final class Backups implements AutoCloseable {
     }
 
     private OrderedStore.Outcome finish(
-            Path folder, OrderedStore.Outcome gathered, byte[] present, List<String> leftOut, long began)
+            Path folder, OrderedStore.Outcome gathered, Present present, List<String> leftOut, long began)
             throws IOException, UnusableStoreException {
         try (BackupWriter whole = writer()) {
             return switch (gathered) {

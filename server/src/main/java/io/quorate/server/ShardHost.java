@@ -166,7 +166,11 @@ final class ShardHost implements Host {
 
         sideThread = new SideThreads("files", 1, loop);
         backups = new Backups(
-                loop, storage.folder(), () -> configuration().get(Keys.DISK_ALARM_FREE_BYTES), users::forBackup);
+                loop,
+                storage.folder(),
+                () -> configuration().get(Keys.DISK_ALARM_FREE_BYTES),
+                users::forBackup,
+                () -> shard().isUpgraded());
         checkpoints = new StoreCheckpoints(facts.startedMillis());
         clients = new Clients(all.clients, number, configuration, users, facts.guard(), new Traffic(), this::bug);
         clients.exchange().boundUnderWay(MemoryPlan.ofThisProcess().publishedBytesMax() / shardCount);
@@ -584,8 +588,10 @@ final class ShardHost implements Host {
     @Override
     public void finishUpgrade(Consumer<Optional<String>> then) {
         aside(storage::finishUpgrade, failure -> {
-            if (failure.isEmpty()) shard().keepWayBack(false);
-            then.accept(failure);
+            // A backup that is under way may have taken the way back for open.
+            Optional<String> refusal = backups.isRunning() ? Optional.of("a backup is under way") : failure;
+            if (refusal.isEmpty()) shard().keepWayBack(false);
+            then.accept(refusal);
         });
     }
 

@@ -16,7 +16,13 @@ class BackupsTest {
     @Test
     void aFinishedBackupIsDoneAlthoughItsKeysCannotBeCounted(@TempDir Path emptied) {
         var manifest = new BackupManifest(
-                OrderedStore.Applied.NOTHING, Instant.EPOCH, List.of(), Optional.empty(), Optional.empty(), List.of());
+                OrderedStore.Applied.NOTHING,
+                Instant.EPOCH,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                true);
         assertThat(Backups.made(emptied, manifest, 0)).isEqualTo(new OrderedStore.Outcome.Done());
     }
 }

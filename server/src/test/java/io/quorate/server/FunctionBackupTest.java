@@ -64,11 +64,11 @@ class FunctionBackupTest {
     }
 
     @Test
-    void aBackupWithoutFunctionsHasTheFormatOfTheFirstRelease() throws Exception {
+    void aBackupHasNoFileOfFunctionsOnceTheyAreFlushed() throws Exception {
         try (var node = RunningNode.start(folder.resolve("data"))) {
             ask(node.port(), "FUNCTION", "LOAD", LIBRARY);
             ask(node.port(), "FUNCTION", "FLUSH");
-            assertThat(Files.readString(backUp(node.port()).resolve("BACKUP"))).startsWith("quorate backup 2\n");
+            assertThat(Files.readString(backUp(node.port()).resolve("BACKUP"))).doesNotContain("\nfunctions ");
         }
     }
 

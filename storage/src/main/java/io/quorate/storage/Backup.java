@@ -25,9 +25,10 @@ public final class Backup {
     ///
     /// @param functions the content of the file [DataFolder#FUNCTIONS]; empty if there are no libraries
     /// @param users the content of the file [DataFolder#ACCOUNTS]; empty if there are no users
+    /// @param isUpgraded true if the rows may have forms that the last release cannot read
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    public record Extras(byte[] functions, byte[] users) {
-        public static final Extras NONE = new Extras(new byte[0], new byte[0]);
+    public record Extras(byte[] functions, byte[] users, boolean isUpgraded) {
+        public static final Extras NONE = new Extras(new byte[0], new byte[0], false);
     }
 
     private Backup() {}

@@ -35,7 +35,8 @@ import java.util.stream.Stream;
 ///
 /// A backup with libraries of functions has version 3, and a line such as `functions 93 5e6f7a8b` before the
 /// files of rows. One with users has version 4, and a line such as `users 211 9c0d1e2f` behind that of the functions,
-/// if any. So a program that would lose libraries or users refuses this backup, and restores any other.
+/// if any. So a program that would lose libraries or users refuses this backup, and restores any other. After
+/// `upgrade finish` each backup has version 5, which the last release refuses.
 ///
 /// @param applied the mark of the last applied record; its time is the hybrid time of the newest record
 /// @param made time of completion, by this machine's clock
@@ -44,13 +45,15 @@ import java.util.stream.Stream;
 /// @param users the file with the users; empty if there are none
 /// @param leftOut the keys that a partial backup lacks, in words. Each has a line `left-out ...` behind the files, so a
 ///     program that would not mention them refuses the backup
+/// @param isUpgraded see [Backup.Extras]
 public record BackupManifest(
         OrderedStore.Applied applied,
         Instant made,
         List<File> files,
         Optional<File> functions,
         Optional<File> users,
-        List<String> leftOut) {
+        List<String> leftOut,
+        boolean isUpgraded) {
     /// Name of the file in the backup's folder. A folder without it is not a backup.
     static final String NAME = "BACKUP";
     /// Room for a hundred thousand files, which hold a few terabytes of rows.
@@ -64,6 +67,7 @@ public record BackupManifest(
     private static final int VERSION = 2;
     private static final int FUNCTIONS_VERSION = 3;
     private static final int USERS_VERSION = 4;
+    private static final int UPGRADED_VERSION = 5;
     private static final Pattern EXTRA = Pattern.compile("[a-z]+ ([0-9]{1,18}) ([0-9a-f]{8})");
     /// The line of a file. Its name has no separators, so a restored file cannot end up in another folder.
     private static final Pattern FILE =
@@ -95,11 +99,14 @@ public record BackupManifest(
         return HybridTime.era(applied.time()) > 0;
     }
 
+    private int version() {
+        if (isUpgraded) return UPGRADED_VERSION;
+        return users.isPresent() ? USERS_VERSION : functions.isPresent() ? FUNCTIONS_VERSION : VERSION;
+    }
+
     byte[] encode() {
         var text = new StringBuilder();
-        text.append(FIRST_LINE)
-                .append(users.isPresent() ? USERS_VERSION : functions.isPresent() ? FUNCTIONS_VERSION : VERSION)
-                .append('\n');
+        text.append(FIRST_LINE).append(version()).append('\n');
         text.append("lsn ").append(applied.lsn()).append('\n');
         text.append("keys ").append(applied.keyCount()).append('\n');
         text.append("expiring ").append(applied.expiringCount()).append('\n');
@@ -126,11 +133,11 @@ public record BackupManifest(
         if (!text.startsWith(FIRST_LINE)) throw new UnusableStoreException("its first line is not that of a backup");
         // The version is checked before the checksum, because other versions may place the checksum elsewhere.
         String version = text.substring(FIRST_LINE.length()).lines().findFirst().orElse("");
-        if (IntStream.rangeClosed(VERSION, USERS_VERSION)
+        if (IntStream.rangeClosed(VERSION, UPGRADED_VERSION)
                 .mapToObj(String::valueOf)
                 .noneMatch(version::equals)) {
             throw new UnusableStoreException("it has version " + version + ", but this program reads versions "
-                    + VERSION + " to " + USERS_VERSION);
+                    + VERSION + " to " + UPGRADED_VERSION);
         }
         int last = text.lastIndexOf("crc32c ");
         if (last < 0 || !text.substring(last).equals("crc32c " + hex(crcOf(text.substring(0, last))) + "\n")) {
@@ -162,7 +169,8 @@ public record BackupManifest(
                 files.add(
                         new File(file.group(1), Long.parseLong(file.group(2)), HexFormat.fromHexDigits(file.group(3))));
             }
-            return new BackupManifest(applied, made, files, functions, users, leftOut);
+            boolean isUpgraded = lines.getFirst().equals(FIRST_LINE + UPGRADED_VERSION);
+            return new BackupManifest(applied, made, files, functions, users, leftOut, isUpgraded);
         } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException malformed) {
             throw new UnusableStoreException("it is malformed: " + malformed.getMessage(), malformed);
         }

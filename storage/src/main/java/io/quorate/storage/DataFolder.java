@@ -100,7 +100,7 @@ public final class DataFolder implements AutoCloseable {
             refuseForeign(folder);
             DiskReserve.makeRoomToStart(folder);
             PrivateFolder.close(folder);
-            return take(folder);
+            return take(folder, false);
         } catch (IOException e) {
             throw new UnusableStoreException(
                     "data folder " + folder + " cannot be used: " + reason(e)
@@ -138,13 +138,13 @@ public final class DataFolder implements AutoCloseable {
     }
 
     void endRecovery() throws IOException {
-        markReleased();
+        mark(RELEASED_VERSION);
     }
 
-    /// Gives the folder the last release's format. FORMAT changes last, so a crash leaves a folder of either format.
-    private void markReleased() throws IOException {
+    /// Gives the folder a format. FORMAT changes last, so a crash leaves a folder of either format.
+    private void mark(int version) throws IOException {
         if (Files.notExists(folder.resolve(SHARD_COUNT))) writeShardCount(1);
-        writeFormat(FORMAT_WORDS + RELEASED_VERSION);
+        writeFormat(FORMAT_WORDS + version);
     }
 
     /// Has the last release refuse the folder, before a single node writes what that release cannot read. In a
@@ -164,14 +164,16 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /// Locks a folder and creates its missing parts. The caller has made sure that any content is a node's.
-    static DataFolder take(Path folder) throws IOException, UnusableStoreException {
+    ///
+    /// @param isUpgraded true if a folder without a format has rows that the last release cannot read
+    static DataFolder take(Path folder, boolean isUpgraded) throws IOException, UnusableStoreException {
         FolderLock lock = FolderLock.take(
                 folder,
                 holder -> "data folder " + folder + " is in use by " + holder
                         + "; stop that one, or give another folder with --data");
         DataFolder taken = new DataFolder(folder, lock);
         try {
-            taken.prepare();
+            taken.prepare(isUpgraded);
         } catch (IOException | UnusableStoreException e) {
             taken.close();
             throw e;
@@ -310,7 +312,7 @@ public final class DataFolder implements AutoCloseable {
                 + " but no file FORMAT: it is not Quorate's; give an empty folder or a new one with --data");
     }
 
-    private void prepare() throws IOException, UnusableStoreException {
+    private void prepare(boolean isUpgraded) throws IOException, UnusableStoreException {
         if (recovering().isPresent()) {
             throw new UnusableStoreException("the recovery of data folder " + folder
                     + " was interrupted: run `quorate recover " + folder + "` again");
@@ -319,7 +321,7 @@ public final class DataFolder implements AutoCloseable {
         int version = isNew ? 0 : requireKnownFormat();
         // A folder that has lost its file SHARDS must not pass for one with a single shard.
         boolean isDamaged = version >= SHARDS_VERSION && Files.notExists(folder.resolve(SHARD_COUNT));
-        if (version < RELEASED_VERSION && !isDamaged) markReleased();
+        if (version < RELEASED_VERSION && !isDamaged) mark(isUpgraded ? FORMAT_VERSION : RELEASED_VERSION);
         Files.createDirectories(log());
         Files.createDirectories(rows());
         SyncedFiles.syncFolder(folder);

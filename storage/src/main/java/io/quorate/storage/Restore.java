@@ -61,7 +61,7 @@ public final class Restore {
             if (extras.functions().length > 0)
                 BackupFiles.write(target.resolve(DataFolder.FUNCTIONS), extras.functions());
             if (extras.users().length > 0) BackupFiles.write(target.resolve(DataFolder.ACCOUNTS), extras.users());
-            complete(target);
+            complete(target, extras.isUpgraded());
         } catch (IOException | UnusableStoreException failure) {
             undo(target, failure);
             throw failure;
@@ -81,12 +81,10 @@ public final class Restore {
     }
 
     /// Makes a folder with all rows and files that of a node.
-    private static void complete(Path target) throws IOException, UnusableStoreException {
+    private static void complete(Path target, boolean isUpgraded) throws IOException, UnusableStoreException {
         OriginFile.draw(target);
         SyncedFiles.syncFolder(target);
-        try (DataFolder folder = DataFolder.take(target)) {
-            folder.finishUpgrade(); // the rows may be in any form that this release writes
-        }
+        DataFolder.take(target, isUpgraded).close();
     }
 
     private static void undo(Path target, Exception failure) {
@@ -135,7 +133,7 @@ public final class Restore {
             requireWhole(rows, manifest);
             SyncedFiles.syncFolder(rows);
             for (BackupManifest.File extra : manifest.extras()) copy(backup, extra, target);
-            complete(target);
+            complete(target, manifest.isUpgraded());
         } catch (IOException | UnusableStoreException failure) {
             undo(target, failure);
             throw failure;

@@ -82,7 +82,8 @@ final class UnfinishedBackup implements AutoCloseable {
                 files,
                 write(DataFolder.FUNCTIONS, extras.functions()),
                 write(DataFolder.ACCOUNTS, extras.users()),
-                leftOut);
+                leftOut,
+                extras.isUpgraded());
         BackupFiles.write(folder.resolve(BackupManifest.NAME), manifest.encode());
         PrivateFolder.closeAll(folder);
         SyncedFiles.syncFolder(folder);

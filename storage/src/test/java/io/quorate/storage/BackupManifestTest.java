@@ -22,7 +22,8 @@ class BackupManifestTest {
                     new BackupManifest.File("CURRENT", 16, -1)),
             Optional.empty(),
             Optional.empty(),
-            List.of());
+            List.of(),
+            false);
 
     @Test
     void aPartialBackupListsWhatItHasLeftOut() throws UnusableStoreException {
@@ -32,7 +33,8 @@ class BackupManifestTest {
                 MANIFEST.files(),
                 Optional.empty(),
                 Optional.empty(),
-                List.of("table t, slots 0-255"));
+                List.of("table t, slots 0-255"),
+                true);
         assertThat(new String(partial.encode(), StandardCharsets.US_ASCII))
                 .contains("\nleft-out table t, slots 0-255\n");
         assertThat(BackupManifest.decode(partial.encode())).isEqualTo(partial);
@@ -66,7 +68,8 @@ class BackupManifestTest {
                 MANIFEST.files(),
                 Optional.of(functions),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                false);
         assertThat(new String(manifest.encode(), StandardCharsets.US_ASCII))
                 .startsWith("quorate backup 3\n")
                 .contains("\nfunctions 93 5e6f7a8b\nfile ");
@@ -78,7 +81,7 @@ class BackupManifestTest {
         var users = Optional.of(new BackupManifest.File("ACCOUNTS", 211, 1));
         for (var functions : List.of(MANIFEST.functions(), Optional.of(new BackupManifest.File("FUNCTIONS", 93, 2)))) {
             var manifest = new BackupManifest(
-                    MANIFEST.applied(), MANIFEST.made(), MANIFEST.files(), functions, users, List.of());
+                    MANIFEST.applied(), MANIFEST.made(), MANIFEST.files(), functions, users, List.of(), false);
             assertThat(new String(manifest.encode(), StandardCharsets.US_ASCII))
                     .startsWith("quorate backup 4\n")
                     .contains("\nusers 211 00000001\nfile ");

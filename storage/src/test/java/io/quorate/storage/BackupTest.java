@@ -260,7 +260,7 @@ class BackupTest {
     private void makeBackup() throws UnusableStoreException {
         try (var driver = new StoreDriver(rows)) {
             fill(driver);
-            BackupManifest manifest = Backup.write(driver.store, backup, new Backup.Extras(FUNCTIONS, USERS));
+            BackupManifest manifest = Backup.write(driver.store, backup, new Backup.Extras(FUNCTIONS, USERS, false));
             assertThat(manifest.applied()).isEqualTo(new OrderedStore.Applied(20, 20, 20, 20));
         }
     }

@@ -21,10 +21,10 @@ class SingleUpgradeTest {
             new ArrayList<>(IntStream.range(0, 1_000).mapToObj(i -> "e" + i).toList());
 
     @TempDir
-    private Path data;
+    private Path folder;
 
     private Launched start(String classPath) throws IOException {
-        return Launched.runOf(classPath, "start", "--port=0", "--admin-port=-1", "--data=" + data);
+        return Launched.runOf(classPath, "start", "--port=0", "--admin-port=-1", "--data=" + folder.resolve("data"));
     }
 
     private void compareAndEdit(RespClient client) throws IOException {
@@ -33,6 +33,18 @@ class SingleUpgradeTest {
         list.add(600, "before " + list.get(600));
         assertThat(client.ask("LINSERT", "list", "BEFORE", list.get(601), list.get(600)))
                 .isEqualTo(1_000L);
+    }
+
+    private void backUp(RespClient client, String name) throws IOException {
+        assertThat(client.ask("BACKUP", folder.resolve(name).toString())).isNotInstanceOf(RespClient.Refused.class);
+    }
+
+    private String restore(String classPath, String name) throws IOException {
+        String backup = folder.resolve(name).toString();
+        try (var restore = Launched.runOf(classPath, "restore", backup, backup + "-restored")) {
+            int _ = restore.awaitEnd();
+            return restore.output();
+        }
     }
 
     @Test
@@ -50,9 +62,15 @@ class SingleUpgradeTest {
         }
         try (var node = start(Released.today());
                 var client = new RespClient(node.port())) {
+            backUp(client, "before");
             assertThat(client.ask("NODE", "UPGRADE", "FINISH")).asString().startsWith("the upgrade is finished");
             compareAndEdit(client);
+            backUp(client, "after");
         }
+        assertThat(restore(Released.classPath(), "before")).startsWith("restored");
+        assertThat(restore(Released.classPath(), "after")).contains("it has version 5");
+        assertThat(restore(Released.today(), "after")).startsWith("restored");
+        assertThat(folder.resolve("after-restored/FORMAT")).hasContent("quorate data 11");
 
         try (var node = start(Released.classPath())) {
             assertThat(node.awaitEnd()).isNotZero();

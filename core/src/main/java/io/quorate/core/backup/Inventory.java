@@ -19,6 +19,8 @@ import java.util.stream.LongStream;
 /// | count | copy... | count | left out text... | CRC-32C u32 of all that |
 /// ```
 ///
+/// After `upgrade finish` the version is 2, which the last release refuses.
+///
 /// @param id drawn at random for each backup
 /// @param madeMillis the time at which it was complete
 /// @param cluster the metadata by which the rows are to be read; empty for the backup of a single node
@@ -28,12 +30,15 @@ public record Inventory(
         long id, long madeMillis, Optional<Metadata> cluster, Files files, List<Copy> copies, List<String> leftOut) {
     private static final String HEAD = "quorate objects ";
     private static final String VERSION = "1\n";
+    private static final String UPGRADED_VERSION = "2\n";
     private static final int USUAL_BYTES = 16 << 10;
     private static final int COPY_BYTES_MIN = 16;
 
     /// The content of a data folder's files of functions and of users; empty for none.
+    ///
+    /// @param isUpgraded true if the rows may have forms that the last release cannot read, as the file FORMAT says
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    public record Files(byte[] functions, byte[] users) {}
+    public record Files(byte[] functions, byte[] users, boolean isUpgraded) {}
 
     /// The rows of one partition, in objects that each hold whole [RowPieces].
     ///
@@ -94,7 +99,7 @@ public record Inventory(
 
     public byte[] encode() {
         var sink = new ByteSink(USUAL_BYTES);
-        sink.putBytes((HEAD + VERSION).getBytes(StandardCharsets.US_ASCII));
+        sink.putBytes((HEAD + (files.isUpgraded() ? UPGRADED_VERSION : VERSION)).getBytes(StandardCharsets.US_ASCII));
         sink.putLong(id);
         sink.putVarint(madeMillis);
         var metadata = new ByteSink(USUAL_BYTES);
@@ -116,7 +121,9 @@ public record Inventory(
         if (head.startsWith("quorate backup "))
             throw new MalformedException("it is that of a folder: copy the folder to a disk, and restore from there");
         if (!head.startsWith(HEAD) || end < start) throw new MalformedException("it is not that of a backup");
-        if (!head.endsWith(VERSION)) throw new MalformedException("it was written by a newer release: use that one");
+        boolean isUpgraded = head.endsWith(UPGRADED_VERSION);
+        if (!isUpgraded && !head.endsWith(VERSION))
+            throw new MalformedException("it was written by a newer release: use that one");
         if (new ByteSource(bytes, end, Integer.BYTES).getInt() != Digests.crc32c(bytes, 0, end))
             throw new MalformedException("its checksum does not match");
 
@@ -124,7 +131,7 @@ public record Inventory(
         long id = source.getLong();
         long madeMillis = source.getVarint();
         byte[] metadata = source.getSized();
-        var files = new Files(source.getSized(), source.getSized());
+        var files = new Files(source.getSized(), source.getSized(), isUpgraded);
         List<Copy> copies = Fields.list(source, COPY_BYTES_MIN, Copy::decode);
         List<String> leftOut = Fields.list(source, 1, ByteSource::getText);
         Optional<Metadata> cluster =

@@ -224,7 +224,8 @@ public final class Shard {
                 new ArrayList<>());
     }
 
-    private boolean isUpgraded() {
+    /// See [io.quorate.core.store.Transaction#upgraded].
+    public boolean isUpgraded() {
         return !keepsWayBack && partitions.map().map(SlotMap::isCurrent).orElse(true);
     }
 

@@ -33,8 +33,8 @@ public final class S3Restore {
         try (var bucket = new Bucket()) {
             var stored = new StoredBackup(bucket, place);
             Inventory inventory = stored.inventory();
-            var extras = new Backup.Extras(
-                    inventory.files().functions(), inventory.files().users());
+            Inventory.Files files = inventory.files();
+            var extras = new Backup.Extras(files.functions(), files.users(), files.isUpgraded());
             OrderedStore.Applied mark = Restore.run(
                     target, extras, rows -> new Restoration<>(inventory, stored::rows, rows).toSingleNode());
             return new Restored(inventory, mark.keyCount());

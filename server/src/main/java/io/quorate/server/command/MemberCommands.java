@@ -138,7 +138,7 @@ record MemberCommands(Host host) {
         if (host.membership().isPresent()) return rearrange(execution, new Rearrangement.FinishUpgrade());
         var reply = new Reply.Later();
         execution.effect(() -> host.finishUpgrade(failure -> reply.complete(() -> failure.isPresent()
-                ? new Reply.Error("ERR nothing was done: " + failure.get())
+                ? new Reply.Error("ERR the upgrade is not finished: " + failure.get() + "; try again")
                 : Reply.bulk("the upgrade is finished: older releases are refused"))));
         return reply;
     }

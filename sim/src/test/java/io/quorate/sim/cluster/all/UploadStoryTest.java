@@ -109,7 +109,7 @@ class UploadStoryTest {
     private Inventory inventory() {
         assertThat(outcomes).singleElement().isInstanceOf(UploadRun.Outcome.Sent.class);
         var sent = (UploadRun.Outcome.Sent) outcomes.getFirst();
-        var files = new Inventory.Files(new byte[0], new byte[0]);
+        var files = new Inventory.Files(new byte[0], new byte[0], true);
         return Inventory.decode(
                 new Inventory(7, 0, Optional.of(sent.metadata()), files, sent.copies(), List.of()).encode());
     }
