@@ -13,7 +13,7 @@ class DegreesTest {
     void theTextIsThatOfTheExactValue() {
         var random = new SplittableRandom(1);
         DoubleStream drawn = DoubleStream.generate(() -> random.nextInt(3) == 0
-                        ? Math.scalb(random.nextInt(1, 1 << 20), -18) // every second one lies between two roundings
+                        ? random.nextInt(1, 1 << 20) * 0x1p-18 // every second one lies between two roundings
                         : Math.pow(10, random.nextDouble(-6, 2.25)))
                 .limit(20_000);
         DoubleStream.concat(DoubleStream.of(180, 1, 1e-6, Math.nextDown(1.0), Math.nextDown(180.0)), drawn)
