@@ -28,6 +28,28 @@ class BlockingStoryTest {
         assertThat(heardAfterAPush(Rules.without(Rule.WRITE_WAKES_WAITS))).isEmpty();
     }
 
+    /// The first round has no newcomer, and must not release that of the second.
+    @Test
+    void aNewcomerWaitsUntilItsOwnWaiterHasReadItsRows() {
+        // With a small backlog, the pop would then wait for room.
+        Node cold =
+                Node.serving(new ShardConfig(ShardConfig.Durability.FSYNC, 0, 1 << 20, 1 << 20, Duration.ofSeconds(1)));
+        String members = " 1 " + "a".repeat(1_500) + " 2 " + "b".repeat(1_500); // too long for the head row
+        cold.connect().say("BZPOPMIN first 0");
+        var waiter = cold.connect().say("BZPOPMIN second 0");
+        cold.store.isWarm = false;
+        cold.given("ZADD first" + members);
+
+        cold.connect().say("ZADD second" + members);
+        while (waiter.connection.waitsFor() != WaitReason.ROWS)
+            assertThat(cold.env.step() || cold.disk.stepIfAny() || cold.store.step())
+                    .isTrue();
+        var newcomer = cold.connect().say("ZCARD second");
+        cold.endTurn();
+        cold.rest();
+        assertThat(newcomer.heard()).containsExactly("1");
+    }
+
     private static List<String> heardAfterAPush(Rules rules) {
         Node node = Node.serving(Node.CONFIG, rules);
         Node.Session client = node.connect().say("BLPOP list 0");

@@ -14,8 +14,10 @@ import io.quorate.core.store.WriteSet;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
@@ -187,7 +189,7 @@ public final class KeyWaits {
     /// Number of requests that read rows.
     private int readingCount;
     /// Connections whose requests wait for those that read rows.
-    private final Set<Connection> heldUp = new LinkedHashSet<>();
+    private final Map<Connection, Wait> heldUp = new LinkedHashMap<>();
     /// True if a request has read its rows since the last call of [#released].
     private boolean isAnyRead;
 
@@ -398,28 +400,28 @@ public final class KeyWaits {
     /// @param named the keys of the request
     /// @return whether the request has to wait, until [#released] returns its connection
     boolean holdsUp(Connection connection, List<Key> named) {
-        if (readingCount == 0 || named.stream().noneMatch(key -> isTaken(key, connection))) return false;
-        heldUp.add(connection);
-        return true;
-    }
-
-    private boolean isTaken(Key key, Connection connection) {
-        for (Line line : lines.getOrDefault(key.head(), List.of())) {
-            Wait last = line.last;
-            if (line.hasData
-                    && last != null
-                    && last.isReading
-                    && !last.connection().equals(connection)) return true;
+        if (readingCount == 0) return false;
+        for (Key key : named) {
+            for (Line line : lines.getOrDefault(key.head(), List.of())) {
+                Wait last = line.last;
+                if (!line.hasData
+                        || last == null
+                        || !last.isReading
+                        || last.connection().equals(connection)) continue;
+                heldUp.put(connection, last);
+                return true;
+            }
         }
         return false;
     }
 
-    /// Removes and returns the connections whose requests may be able to go on.
+    /// Removes and returns the connections whose waiters have read their rows.
     List<Connection> released() {
         if (heldUp.isEmpty() || !isAnyRead) return List.of();
         isAnyRead = false;
-        List<Connection> released = List.copyOf(heldUp);
-        heldUp.clear();
+        List<Connection> released = new ArrayList<>(heldUp.keySet());
+        released.removeIf(connection -> Objects.requireNonNull(heldUp.get(connection)).isReading);
+        released.forEach(heldUp::remove);
         return released;
     }
 
