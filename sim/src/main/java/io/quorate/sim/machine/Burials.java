@@ -33,7 +33,8 @@ final class Burials {
             if (!(change instanceof WriteSet.Change.Put put)) continue;
             int kind = put.key().kind();
             if (kind == RowKey.BURIED_SPACE) buries(rows, writeSet, put.key());
-            if (kind == RowKey.HEAD_SPACE && Head.decode(put.value()).hasGaps()) trace.count("a list has gaps");
+            boolean mayBeList = kind == RowKey.HEAD_SPACE && put.value().length > Long.BYTES;
+            if (mayBeList && Head.decode(put.value()).hasGaps()) trace.count("a list has gaps");
             if (kind != RowKey.HEAD_SPACE || !isBeingSwept(rows, put.key())) continue;
             if (Head.decode(put.value()).generation() != Head.NO_GENERATION) {
                 trace.count("a collection is written while a former one of its key is swept");
