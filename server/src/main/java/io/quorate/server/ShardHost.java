@@ -587,9 +587,14 @@ final class ShardHost implements Host {
 
     @Override
     public void finishUpgrade(Consumer<Optional<String>> then) {
+        Optional<String> backupRuns = Optional.of("a backup is under way");
+        if (backups.isRunning()) {
+            then.accept(backupRuns);
+            return;
+        }
         aside(storage::finishUpgrade, failure -> {
-            // A backup that is under way may have taken the way back for open.
-            Optional<String> refusal = backups.isRunning() ? Optional.of("a backup is under way") : failure;
+            // A backup that began meanwhile may be marked as readable by the last release.
+            Optional<String> refusal = backups.isRunning() ? backupRuns : failure;
             if (refusal.isEmpty()) shard().keepWayBack(false);
             then.accept(refusal);
         });

@@ -138,7 +138,8 @@ record MemberCommands(Host host) {
         if (host.membership().isPresent()) return rearrange(execution, new Rearrangement.FinishUpgrade());
         var reply = new Reply.Later();
         execution.effect(() -> host.finishUpgrade(failure -> reply.complete(() -> failure.isPresent()
-                ? new Reply.Error("ERR the upgrade is not finished: " + failure.get() + "; try again")
+                ? new Reply.Error("ERR the upgrade is not finished: " + failure.get()
+                        + "; try again, as older releases may be refused already")
                 : Reply.bulk("the upgrade is finished: older releases are refused"))));
         return reply;
     }
