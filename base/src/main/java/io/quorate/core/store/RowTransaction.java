@@ -30,7 +30,7 @@ abstract sealed class RowTransaction permits Transaction {
 
     private static final int PREFETCHED_MAX = 64;
 
-    /// Rows from which on they are looked up in a cached range. In the row cache they would evict others.
+    /// The fewest rows that are looked up in a cached range. So many would evict others from the row cache.
     private static final int RANGE_LOOKUPS_MIN = 32;
 
     /// Most writes of its own by which a transaction corrects a count. Each takes a search.

@@ -109,7 +109,7 @@ public final class Blocks {
         return bytes;
     }
 
-    /// This string, or a copy of it if its blocks would have to be fetched. [#copy] then never fetches.
+    /// A string whose [#copy] never fetches: this one if all its blocks are cached, otherwise a copy in memory.
     public Blocks resident() {
         if (whole != null || areCached(0, length)) return this;
         return new Blocks(transaction, key, Head.string(read(0, length)));

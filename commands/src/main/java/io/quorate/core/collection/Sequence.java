@@ -262,7 +262,7 @@ public final class Sequence {
         return areApart ? indices.reversed().stream().map(List::of).toList() : List.of(indices);
     }
 
-    /// The elements with `from <= index < to`, which close ranks.
+    /// The elements with `from <= index < to`, which move to adjacent positions.
     ///
     /// @param isForward true if they move towards the end of the list, and free the first positions
     private record Shift(long from, long to, boolean isForward) {}

@@ -36,7 +36,7 @@ public record Inventory(
 
     /// The content of a data folder's files of functions and of users; empty for none.
     ///
-    /// @param isUpgraded true if the rows may have forms that the last release cannot read, as the file FORMAT says
+    /// @param isUpgraded true if the rows may have forms that the last release cannot read
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Files(byte[] functions, byte[] users, boolean isUpgraded) {}
 

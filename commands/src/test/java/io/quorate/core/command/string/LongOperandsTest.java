@@ -65,7 +65,7 @@ class LongOperandsTest {
         return found;
     }
 
-    /// One value lies in its head, one in blocks with a hole, and one is short.
+    /// Operands of three kinds: a value in its head, a value in blocks with a hole, and a short value.
     @ParameterizedTest
     @EnumSource(CommandRunner.Where.class)
     void bitop(CommandRunner.Where where) {
