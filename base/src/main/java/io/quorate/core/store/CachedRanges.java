@@ -98,10 +98,18 @@ final class CachedRanges {
         return set != null && set.has(key);
     }
 
-    /// The value of an element, or [OrderedStore#ABSENT]; null unless a range has the key, and the whole value.
-    byte @Nullable [] value(RowKey key) {
+    /// True if [#value] knows an element, and so the [RowCache] is not needed for it.
+    boolean hasValueOf(RowKey key) {
         RangeSet set = isElement(key) ? setOf(key) : null;
-        return set == null ? null : set.value(key);
+        return set != null && set.hasValueOf(key);
+    }
+
+    /// The value of an element, or [OrderedStore#ABSENT]; null unless a range has the key, and the whole value.
+    ///
+    /// @param isUse false if the [RowCache] could serve the read as well: it is no reason to keep the range
+    byte @Nullable [] value(RowKey key, boolean isUse) {
+        RangeSet set = isElement(key) ? setOf(key) : null;
+        return set == null ? null : set.value(key, isUse);
     }
 
     /// The first live rows with `from <= key < to`, as far as one range has them. A row may have only the prefix of
@@ -186,12 +194,6 @@ final class CachedRanges {
         RangeSet.Written written = set.wrote(change);
         if (written == RangeSet.Written.OUTSIDE && set.isEmpty()) forget(key);
         return written;
-    }
-
-    /// Learns that the [RowCache] gets a row.
-    void cachedSingly(RowKey key) {
-        RangeSet set = isElement(key) ? setOf(key) : null;
-        if (set != null) set.cachedSingly(key);
     }
 
     /// Follows the burials of collections in a record. A collection that is being built is buried, too, but by a record

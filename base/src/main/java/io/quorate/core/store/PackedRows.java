@@ -6,146 +6,28 @@ import org.jspecify.annotations.Nullable;
 
 /// Rows in key order, found by key or by rank in logarithmic time: a B+ tree whose branches count the rows below them.
 ///
-/// The rows are bytes in [PackedLeaf]s, so millions of them cost the garbage collector little. A node is removed once
+/// The rows are bytes in [PackedPage]s, so millions of them cost the garbage collector little. A node is removed once
 /// it is empty, and never joined with another: its memory shrinks with its rows.
 ///
-/// A search first tries the way of the last one, since copies, pushes and pops need the same leaf again and again.
+/// A search first tries the leaf of the last one, since copies, pushes and pops need the same leaf again and again.
 final class PackedRows {
-    /// A leaf or a branch.
-    sealed interface Node permits PackedLeaf, Branch {
-        /// Number of rows in and below the node.
-        int count();
+    private static final PackedPage NO_ROWS = new PackedPage(0, 0);
 
-        /// Memory of the node without its children.
-        long bytes();
-
-        boolean isOverfull();
-
-        /// Gives up the upper half of the node.
-        Half split();
-    }
-
-    /// A new node, and a key that is above all rows in front of the node and not above any of its own.
-    record Half(byte[] low, Node node) {}
-
-    private static final int CHILDREN_MAX = 64;
-    private static final byte[] NO_BYTES = new byte[0];
-    private static final PackedLeaf NO_ROWS = new PackedLeaf();
-
-    private static final class Branch implements Node {
-        /// Memory of a branch with its four arrays.
-        private static final int OVERHEAD_BYTES = 112 + (3 * Integer.BYTES + Long.BYTES) * (CHILDREN_MAX + 1);
-
-        private final Node[] children = new Node[CHILDREN_MAX + 1];
-
-        /// The lowest key that each child may have. That of the first child is not used.
-        private final byte[][] lows = new byte[CHILDREN_MAX + 1][];
-
-        private final long[] leads = new long[CHILDREN_MAX + 1];
-        private final int[] counts = new int[CHILDREN_MAX + 1];
-        private int size;
-        private long lowBytes;
-
-        /// The index of the child that [#enter] has returned last. Only a guess once children come or go.
-        private int entered;
-
-        static Branch over(Node child) {
-            var branch = new Branch();
-            branch.insert(0, NO_BYTES, child);
-            return branch;
-        }
-
-        @Override
-        public int count() {
-            return countBefore(size);
-        }
-
-        int countBefore(int index) {
-            int count = 0;
-            for (int i = 0; i < index; i++) count += counts[i];
-            return count;
-        }
-
-        @Override
-        public long bytes() {
-            return OVERHEAD_BYTES + lowBytes;
-        }
-
-        @Override
-        public boolean isOverfull() {
-            return size > CHILDREN_MAX;
-        }
-
-        /// The index of the child in which a key belongs.
-        int indexOf(byte[] key, long lead) {
-            int low = 1;
-            for (int high = size; low < high; ) {
-                int half = (low + high) >>> 1;
-                if (reaches(half, key, lead)) low = half + 1;
-                else high = half;
-            }
-            return low - 1;
-        }
-
-        /// True if a key belongs in a child, or in a later one.
-        boolean reaches(int index, byte[] key, long lead) {
-            return leads[index] == lead ? Arrays.compareUnsigned(lows[index], key) <= 0 : leads[index] < lead;
-        }
-
-        /// As [#indexOf], but first tries the child of the last search.
-        Node enter(byte[] key, long lead) {
-            boolean isSame = entered < size
-                    && (entered == 0 || reaches(entered, key, lead))
-                    && (entered == size - 1 || !reaches(entered + 1, key, lead));
-            if (!isSame) entered = indexOf(key, lead);
-            return children[entered];
-        }
-
-        void insert(int index, byte[] low, Node child) {
-            move(index, index + 1);
-            children[index] = child;
-            lows[index] = low;
-            leads[index] = leadOf(low);
-            counts[index] = child.count();
-            lowBytes += low.length;
-        }
-
-        @SuppressWarnings("NullAway") // the places behind the last child are never read
-        void delete(int index) {
-            lowBytes -= lows[index].length;
-            move(index + 1, index);
-            children[size] = null;
-            lows[size] = null;
-        }
-
-        /// Moves the children from an index on.
-        private void move(int from, int to) {
-            System.arraycopy(children, from, children, to, size - from);
-            System.arraycopy(lows, from, lows, to, size - from);
-            System.arraycopy(leads, from, leads, to, size - from);
-            System.arraycopy(counts, from, counts, to, size - from);
-            size += to - from;
-        }
-
-        @Override
-        public Half split() {
-            int half = size / 2;
-            var upper = new Branch();
-            for (int i = half; i < size; i++) upper.insert(i - half, lows[i], children[i]);
-            while (size > half) delete(size - 1);
-            return new Half(upper.lows[0], upper);
-        }
-    }
-
-    private Node root = new PackedLeaf();
+    private final byte[] prefix;
+    private PackedPage root = new PackedPage(0, 0);
     /// Memory of all nodes.
     private long bytes = root.bytes();
 
     private int count;
 
-    /// The first eight bytes of a key, padded with zeros, as a number. Keys with different leads are in their order.
-    static long leadOf(byte[] key) {
-        return RowKey.prefixOf(key) ^ Long.MIN_VALUE;
+    /// The leaf to which the [entered][PackedBranch#entered] children lead; [#NO_ROWS] after nodes have come or gone.
+    private PackedPage leaf = NO_ROWS;
+
+    private boolean isLastLeaf;
+
+    /// @param prefix begins every key that the tree is given, and is left out of the pages
+    PackedRows(byte[] prefix) {
+        this.prefix = prefix;
     }
 
     /// Memory of the tree; 0 without rows.
@@ -158,93 +40,99 @@ final class PackedRows {
         return count;
     }
 
-    private static long bytesOf(Node node) {
+    private static long bytesOf(PackedPage node) {
         long all = node.bytes();
-        if (node instanceof Branch branch) for (int i = 0; i < branch.size; i++) all += bytesOf(branch.children[i]);
+        if (node instanceof PackedBranch branch)
+            for (int i = 0; i <= branch.size(); i++) all += bytesOf(branch.children[i]);
         return all;
     }
 
     // ---- Reading ----
 
+    /// Enters the [#leaf] of a key, and returns the result of its [PackedPage#search].
+    private int find(byte[] key) {
+        int found = leaf.search(key, prefix.length);
+        if (found >= 0 || ~found > 0 && (~found < leaf.size() || isLastLeaf)) return found;
+        PackedPage node = root;
+        isLastLeaf = true;
+        while (node instanceof PackedBranch branch) {
+            branch.entered = branch.childOf(key, prefix.length);
+            isLastLeaf &= branch.entered == branch.size();
+            node = branch.children[branch.entered];
+        }
+        leaf = node;
+        return node.search(key, prefix.length);
+    }
+
+    private static int indexOf(int found) {
+        return found < 0 ? ~found : found;
+    }
+
     /// Number of rows in front of a key.
     int rank(byte[] key) {
-        long lead = leadOf(key);
-        int rank = 0;
-        Node node = root;
-        while (node instanceof Branch branch) {
-            node = branch.enter(key, lead);
+        int rank = indexOf(find(key));
+        for (PackedPage node = root; node instanceof PackedBranch branch; node = branch.children[branch.entered])
             rank += branch.countBefore(branch.entered);
-        }
-        return rank + ((PackedLeaf) node).rank(key, lead);
+        return rank;
     }
 
     /// The value of a row, or [OrderedStore#ABSENT]; null if the tree has only a prefix of it.
     byte @Nullable [] value(byte[] key) {
-        long lead = leadOf(key);
-        return leafOf(key, lead).value(key, lead);
+        int found = find(key);
+        return found < 0 ? OrderedStore.ABSENT : leaf.value(found);
     }
 
     /// The rows from a rank on. The tree must not change while they are read.
-    ///
-    /// @param prefix is shown in front of each key
-    Cursor from(int rank, byte[] prefix) {
-        var cursor = new Cursor(NO_BYTES, prefix);
+    Cursor from(int rank) {
+        var cursor = new Cursor(null);
         cursor.passed = rank;
         cursor.seek(rank);
         return cursor;
     }
 
     /// As above, for the rows from a key on. Its rank is found only if the rows of one leaf are not enough.
-    Cursor from(byte[] key, byte[] prefix) {
-        long lead = leadOf(key);
-        var cursor = new Cursor(key, prefix);
-        PackedLeaf leaf = leafOf(key, lead);
-        cursor.enter(leaf, leaf.rank(key, lead));
+    Cursor from(byte[] key) {
+        var cursor = new Cursor(key);
+        int index = indexOf(find(key));
+        cursor.enter(leaf, index);
         return cursor;
-    }
-
-    private PackedLeaf leafOf(byte[] key, long lead) {
-        Node node = root;
-        while (node instanceof Branch branch) node = branch.enter(key, lead);
-        return (PackedLeaf) node;
     }
 
     /// A place in the order of rows.
     final class Cursor {
-        private final RowReader.Row row;
-        private PackedLeaf leaf = NO_ROWS;
+        private final RowReader.Row row = new RowReader.Row(prefix);
+        private PackedPage page = NO_ROWS;
         private int index;
-        /// Number of rows between the key [#first] and the next row.
+        /// Number of rows between the key [#first], or else the start of the tree, and the next row.
         private int passed;
 
-        private byte[] first;
+        private byte @Nullable [] first;
 
-        private Cursor(byte[] first, byte[] prefix) {
+        private Cursor(byte @Nullable [] first) {
             this.first = first;
-            row = new RowReader.Row(prefix);
         }
 
         private void seek(int rank) {
             int left = rank;
-            Node node = root;
-            while (node instanceof Branch branch) {
+            PackedPage node = root;
+            while (node instanceof PackedBranch branch) {
                 int child = 0;
-                while (child < branch.size - 1 && left >= branch.counts[child]) left -= branch.counts[child++];
+                while (child < branch.size() && left >= branch.counts[child]) left -= branch.counts[child++];
                 node = branch.children[child];
             }
-            enter((PackedLeaf) node, left);
+            enter(node, left);
         }
 
-        private void enter(PackedLeaf found, int at) {
-            leaf = found;
+        private void enter(PackedPage found, int at) {
+            page = found;
             index = at;
             found.enter(row);
         }
 
         boolean hasNext() {
-            if (index < leaf.count()) return true;
-            if (first.length > 0) passed += rank(first);
-            first = NO_BYTES;
+            if (index < page.size()) return true;
+            if (first != null) passed += rank(first);
+            first = null;
             if (passed >= count) return false;
             seek(passed);
             return true;
@@ -253,14 +141,14 @@ final class PackedRows {
         /// The next row, which must exist. It is valid until the next call.
         RowReader.Row next() {
             if (!hasNext()) throw new NoSuchElementException();
-            leaf.show(index++, row);
+            page.show(index++, row);
             passed++;
             return row;
         }
 
         /// Length of the whole value of the row that [#next()] has returned.
         int length() {
-            return leaf.length(index - 1);
+            return page.length(index - 1);
         }
     }
 
@@ -271,57 +159,51 @@ final class PackedRows {
     /// @param value the value, or a prefix of it
     /// @param length length of the whole value
     void put(byte[] key, byte[] value, int length) {
-        long lead = leadOf(key);
-        PackedLeaf leaf = leafOf(key, lead);
+        int found = find(key);
         bytes -= leaf.bytes();
-        if (leaf.put(key, lead, value, length)) countEntered(1);
+        leaf.put(found, key, prefix.length, value, length);
         bytes += leaf.bytes();
+        if (found < 0) countEntered(1);
         if (!leaf.isOverfull()) return;
+        leaf = NO_ROWS;
         splitEntered(root);
         if (!root.isOverfull()) return;
-        Branch top = Branch.over(root);
+        var top = new PackedBranch(root);
         root = top;
         bytes += top.bytes();
         split(top, 0);
     }
 
-    /// Changes the counts on the way to the leaf of the last search.
+    /// Changes the counts on the way to the [#leaf].
     private void countEntered(int more) {
         count += more;
-        for (Node node = root; node instanceof Branch branch; node = branch.children[branch.entered])
+        for (PackedPage node = root; node instanceof PackedBranch branch; node = branch.children[branch.entered])
             branch.counts[branch.entered] += more;
     }
 
     /// Splits the overfull nodes on that way, from the leaf upwards.
-    private void splitEntered(Node node) {
-        if (!(node instanceof Branch branch)) return;
-        Node child = branch.children[branch.entered];
+    private void splitEntered(PackedPage node) {
+        if (!(node instanceof PackedBranch branch)) return;
+        PackedPage child = branch.children[branch.entered];
         splitEntered(child);
         if (child.isOverfull()) split(branch, branch.entered);
     }
 
-    private void split(Branch branch, int index) {
-        Node child = branch.children[index];
-        bytes -= branch.bytes() + child.bytes();
-        Half upper = child.split();
-        branch.insert(index + 1, upper.low(), upper.node());
-        branch.counts[index] -= branch.counts[index + 1];
-        bytes += branch.bytes() + child.bytes() + upper.node().bytes();
+    private void split(PackedBranch branch, int index) {
+        bytes -= branch.bytes() + branch.children[index].bytes();
+        branch.splitChild(index);
+        bytes += branch.bytes() + branch.children[index].bytes() + branch.children[index + 1].bytes();
     }
 
     /// Removes a row, if it is there.
     void remove(byte[] key) {
-        long lead = leadOf(key);
-        PackedLeaf leaf = leafOf(key, lead);
-        int index = leaf.search(key, lead);
+        int index = find(key);
         if (index < 0) return;
-        if (leaf.count() == 1) { // the leaf goes, too
+        if (leaf.size() == 1) { // the leaf goes, too
             remove(key, Arrays.copyOf(key, key.length + 1));
             return;
         }
-        bytes -= leaf.bytes();
-        leaf.remove(index, index + 1);
-        bytes += leaf.bytes();
+        remove(leaf, index, index + 1);
         countEntered(-1);
     }
 
@@ -329,37 +211,40 @@ final class PackedRows {
     ///
     /// @param to null for the end
     void remove(byte[] from, byte @Nullable [] to) {
+        leaf = NO_ROWS;
         count -= remove(root, from, to);
-        while (root instanceof Branch top && top.size == 1) {
+        while (root instanceof PackedBranch top && top.size() == 0) {
             bytes -= top.bytes();
             root = top.children[0];
         }
     }
 
     /// @return the number of removed rows
-    private int remove(Branch branch, byte[] from, byte @Nullable [] to) {
-        int first = branch.indexOf(from, leadOf(from));
-        int last = to == null ? branch.size - 1 : branch.indexOf(to, leadOf(to));
+    private int remove(PackedPage node, byte[] from, byte @Nullable [] to) {
+        if (!(node instanceof PackedBranch branch)) {
+            int end = to == null ? node.size() : indexOf(node.search(to, prefix.length));
+            return remove(node, indexOf(node.search(from, prefix.length)), end);
+        }
+        int first = branch.childOf(from, prefix.length);
+        int last = to == null ? branch.size() : branch.childOf(to, prefix.length);
         int removed = 0;
         for (int index = last; index >= first; index--) {
-            Node child = branch.children[index];
+            PackedPage child = branch.children[index];
             int gone = first < index && index < last ? branch.counts[index] : remove(child, from, to);
             removed += gone;
             branch.counts[index] -= gone;
-            if (branch.counts[index] > 0 || branch.size == 1) continue;
+            if (branch.counts[index] > 0 || branch.size() == 0) continue;
             bytes -= branch.bytes() + bytesOf(child);
-            branch.delete(index);
+            branch.removeChild(index);
             bytes += branch.bytes();
         }
         return removed;
     }
 
-    private int remove(Node node, byte[] from, byte @Nullable [] to) {
-        if (!(node instanceof PackedLeaf leaf)) return remove((Branch) node, from, to);
-        int before = leaf.count();
-        bytes -= leaf.bytes();
-        leaf.remove(leaf.rank(from, leadOf(from)), to == null ? before : leaf.rank(to, leadOf(to)));
-        bytes += leaf.bytes();
-        return before - leaf.count();
+    private int remove(PackedPage page, int from, int to) {
+        bytes -= page.bytes();
+        page.remove(from, to);
+        bytes += page.bytes();
+        return to - from;
     }
 }

@@ -29,13 +29,13 @@ final class RangeSet {
     /// Most rows that a read compares with its end, which spares it two ranks.
     private static final int COMPARED_MAX = 16;
 
-    /// The place of a written row.
+    /// The place from which a written row is read singly.
     enum Written {
-        /// The row lies in no range.
+        /// The [RowCache].
         OUTSIDE,
-        /// The row lies in a range, and the [RowCache] may have an older version.
+        /// Its range. The [RowCache] may have an older version.
         INSIDE,
-        /// The row lies in a range, and the [RowCache] neither has nor needs it.
+        /// Its range. The [RowCache] has no version.
         ONLY_HERE
     }
 
@@ -48,8 +48,8 @@ final class RangeSet {
         private long unreadWrites;
         /// True if the range is cached only because it is new, and has not been read in order yet.
         private boolean isGuess;
-        /// A [bit][#bitOf] for each kind of element of which the [RowCache] may have rows. A new collection has none.
-        private long singleBits = -1;
+        /// True if the range is as old as its collection, so that the [RowCache] has had no row of it.
+        private boolean isOriginal;
         /// True if only the sweep will read the rows.
         private boolean isBuried;
 
@@ -75,7 +75,9 @@ final class RangeSet {
     /// By first key.
     private final TreeMap<RowKey, Range> ranges = new TreeMap<>();
 
-    private PackedRows rows = new PackedRows();
+    private PackedRows rows;
+    /// True for elements, until one has a value that is not kept whole.
+    private boolean hasWholeValues;
     /// The only range, if that has all keys of the set.
     private @Nullable Range whole;
 
@@ -84,6 +86,8 @@ final class RangeSet {
         this.cache = cache;
         prefix = start.bytes();
         this.end = end;
+        rows = new PackedRows(prefix);
+        hasWholeValues = start.kind() == RowKey.ELEMENT_SPACE;
     }
 
     boolean isEmpty() {
@@ -100,11 +104,15 @@ final class RangeSet {
         return rangeOf(key) != null;
     }
 
-    byte @Nullable [] value(RowKey key) {
+    boolean hasValueOf(RowKey key) {
+        return hasWholeValues && has(key);
+    }
+
+    byte @Nullable [] value(RowKey key, boolean isUse) {
         Range range = rangeOf(key);
         if (range == null) return null;
-        range.use();
-        return rows.value(rest(key));
+        if (isUse) range.use();
+        return rows.value(key.bytes());
     }
 
     @Nullable
@@ -115,7 +123,7 @@ final class RangeSet {
         int first = rank(from);
         int count = rank(isWhole ? to : range.to) - first;
         List<Page.Row> found = new ArrayList<>();
-        PackedRows.Cursor cursor = rows.from(first, prefix);
+        PackedRows.Cursor cursor = rows.from(first);
         for (long bytes = 0; found.size() < count; ) {
             RowReader.Row row = cursor.next();
             var key = new RowKey(row.key(0));
@@ -141,14 +149,14 @@ final class RangeSet {
         int count = countMax;
         byte[] bound = null;
         if (isWhole && skipped == 0 && countMax <= COMPARED_MAX && from.compareTo(to) < 0) {
-            cursor = rows.from(rest(from), prefix);
+            cursor = rows.from(from.bytes());
             if (!to.equals(end)) bound = to.bytes();
         } else {
             long first = rank(from) + skipped;
             count = Math.clamp(rank(isWhole ? to : range.to) - first, 0, countMax);
             if (count < countMax && !isWhole) return null;
             if (count == 0) return new ArrayList<>();
-            cursor = rows.from((int) first, prefix);
+            cursor = rows.from((int) first);
         }
         List<T> found = new ArrayList<>(count);
         long bytes = 0;
@@ -180,11 +188,7 @@ final class RangeSet {
     private int rank(RowKey key) {
         byte[] bytes = key.bytes();
         int order = Arrays.compareUnsigned(bytes, 0, Math.min(bytes.length, prefix.length), prefix, 0, prefix.length);
-        return order == 0 ? rows.rank(rest(key)) : order < 0 ? 0 : rows.count();
-    }
-
-    private byte[] rest(RowKey key) {
-        return Arrays.copyOfRange(key.bytes(), prefix.length, key.bytes().length);
+        return order == 0 ? rows.rank(bytes) : order < 0 ? 0 : rows.count();
     }
 
     private @Nullable Range read(RowKey key) {
@@ -221,17 +225,7 @@ final class RangeSet {
         join(new RowKey(prefix), end);
         if (whole == null) return;
         whole.isGuess = true;
-        whole.singleBits = 0;
-    }
-
-    /// Learns that the [RowCache] gets a row.
-    void cachedSingly(RowKey key) {
-        if (whole != null) whole.singleBits |= bitOf(key);
-    }
-
-    /// The first byte of an element tells the parts of most collections apart, such as members and their order.
-    private long bitOf(RowKey key) {
-        return key.bytes().length > prefix.length ? 1L << key.bytes()[prefix.length] : 1;
+        whole.isOriginal = true;
     }
 
     /// Marks the ranges as buried: a crowded cache drops them first.
@@ -262,12 +256,12 @@ final class RangeSet {
         Range range = rangeOf(change.key());
         if (range == null) return Written.OUTSIDE;
         byte[] value = change.newValue();
-        if (value.length > VALUE_BYTES_MAX) cachedSingly(change.key());
+
         if (OrderedStore.isAbsent(value)) remove(change.key());
         else put(change.key(), value, value.length);
         boolean isWasted = ++range.unreadWrites > UNREAD_WRITES_MIN + (long) WRITES_PER_ROW * rows.count();
         if (!isWasted && !cache.isOverfull() && (!range.isGuess || cache.keepsGuesses()))
-            return (range.singleBits & bitOf(change.key())) == 0 ? Written.ONLY_HERE : Written.INSIDE;
+            return !hasWholeValues ? Written.OUTSIDE : range.isOriginal ? Written.ONLY_HERE : Written.INSIDE;
         release(range);
         return Written.OUTSIDE;
     }
@@ -275,13 +269,14 @@ final class RangeSet {
     private void put(RowKey key, byte[] value, int length) {
         int bytesMax = key.kind() == RowKey.HEAD_SPACE ? Scan.PREFIX_BYTES : VALUE_BYTES_MAX;
         long before = rows.bytes();
-        rows.put(rest(key), value.length <= bytesMax ? value : Arrays.copyOf(value, Scan.PREFIX_BYTES), length);
+        hasWholeValues &= length <= bytesMax && length == value.length;
+        rows.put(key.bytes(), value.length <= bytesMax ? value : Arrays.copyOf(value, Scan.PREFIX_BYTES), length);
         cache.grew(rows.bytes() - before);
     }
 
     private void remove(RowKey key) {
         long before = rows.bytes();
-        rows.remove(rest(key));
+        rows.remove(key.bytes());
         cache.grew(rows.bytes() - before);
     }
 
@@ -308,11 +303,11 @@ final class RangeSet {
         ranges.remove(range.from);
         cache.removed(range.bytes());
         if (!ranges.isEmpty()) {
-            remove(rest(range.from), range.to.equals(end) ? null : rest(range.to));
+            remove(range.from.bytes(), range.to.equals(end) ? null : range.to.bytes());
             return;
         }
         cache.grew(-rows.bytes());
-        rows = new PackedRows();
+        rows = new PackedRows(prefix);
         whole = null;
     }
 }

@@ -18,15 +18,15 @@ final class RowChanges {
     /// Most changes that are searched for a range without being sorted.
     private static final int UNSORTED_MAX = 32;
 
-    private static final int[] NO_INDEX = {};
+    private static final long[] NO_INDEX = {};
 
     /// An array instead of a list: one object less for each transaction that writes.
     private Change.OfRow[] all = new Change.OfRow[2];
 
     private int size;
-    /// A hash table with linear probing: the index in `all` plus 1, or 0 for a free slot. At most half full.
-    /// Empty if there are few changes.
-    private int[] index = NO_INDEX;
+    /// A hash table with linear probing: `| hash of the key 32 | index in all + 1, 32 |`, or 0 for a free slot. At most
+    /// half full. Empty if there are few changes.
+    private long[] index = NO_INDEX;
     /// The changes in order of keys. Null until a range is listed, and again after many changes since the last
     /// listing.
     private @Nullable NavigableMap<RowKey, Version> sorted;
@@ -57,12 +57,17 @@ final class RowChanges {
         if (size == all.length) all = Arrays.copyOf(all, 2 * size);
         all[size++] = change;
         if (2 * size > index.length && size > UNINDEXED_MAX) {
-            index = new int[4 * Integer.highestOneBit(size)];
-            for (int i = 0; i < size; i++) index[slotOf(all[i].key())] = i + 1;
+            index = new long[4 * Integer.highestOneBit(size)];
+            for (int i = 0; i < size; i++) addToIndex(i);
         } else if (index.length > 0) {
-            index[slotOf(change.key())] = size;
+            addToIndex(size - 1);
         }
         return null;
+    }
+
+    private void addToIndex(int place) {
+        RowKey key = all[place].key();
+        index[slotOf(key)] = (long) key.hashCode() << Integer.SIZE | place + 1;
     }
 
     /// Forgets the row that was added last. No search for another row passes its slot, which was free for them.
@@ -109,7 +114,7 @@ final class RowChanges {
     }
 
     private int placeOf(RowKey key) {
-        if (index.length > 0) return index[slotOf(key)] - 1;
+        if (index.length > 0) return (int) index[slotOf(key)] - 1;
         for (int i = 0; i < size; i++) if (all[i].key().equals(key)) return i;
         return -1;
     }
@@ -118,7 +123,9 @@ final class RowChanges {
     private int slotOf(RowKey key) {
         int mask = index.length - 1;
         int slot = key.hashCode() & mask;
-        while (index[slot] != 0 && !all[index[slot] - 1].key().equals(key)) slot = slot + 1 & mask;
+        for (long entry; (entry = index[slot]) != 0; slot = slot + 1 & mask)
+            if (entry >> Integer.SIZE == key.hashCode()
+                    && all[(int) entry - 1].key().equals(key)) break;
         return slot;
     }
 }

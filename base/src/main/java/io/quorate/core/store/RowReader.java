@@ -79,7 +79,8 @@ public interface RowReader<T> {
 
         /// The value. It may be kept, but not changed.
         public byte[] value() {
-            return isValueShared ? valueBytes : Arrays.copyOfRange(valueBytes, valueFrom, valueTo);
+            if (isValueShared) return valueBytes;
+            return valueFrom == valueTo ? PackedPage.NO_BYTES : Arrays.copyOfRange(valueBytes, valueFrom, valueTo);
         }
 
         /// The array with the value, which begins at [#valueFrom()].

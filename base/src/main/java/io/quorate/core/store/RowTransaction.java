@@ -169,7 +169,7 @@ abstract sealed class RowTransaction permits Transaction {
     /// As [#valueInMemory], but from a cached range if one has the row. The caller must [#seeAll()].
     private byte @Nullable [] valueInRange(RowKey row) {
         pass(row, false);
-        byte[] value = written(row) == null ? rows.cachedValue(row) : null;
+        byte[] value = written(row) == null ? rows.cachedValue(row, true) : null;
         if (value == null) return valueInMemory(row);
         countRead(value.length);
         return value;
@@ -182,7 +182,7 @@ abstract sealed class RowTransaction permits Transaction {
         for (int i = 0; i < rowKeys.size(); i++) {
             prefetch(rowKeys, i, row -> row);
             RowKey row = rowKeys.get(i);
-            if (written(row) != null || isOfOwnGeneration(row) || version(row) != null) continue;
+            if (written(row) != null || isOfOwnGeneration(row) || isInRange(row) || version(row) != null) continue;
             if (missing.isEmpty()) missing = new ArrayList<>();
             missing.add(row);
             if (missing.size() == FETCHED_ROWS_MAX) break;
@@ -190,9 +190,16 @@ abstract sealed class RowTransaction permits Transaction {
         if (!missing.isEmpty()) throw new NotResidentException(missing, List.of());
     }
 
+    /// True if a row is known to be in memory without a lookup.
+    private boolean isInRange(RowKey row) {
+        pass(row, false);
+        return seesNewest() && rows.ranges().hasValueOf(row);
+    }
+
     /// Announces the lookup of one among several rows. The next ones are loaded into the processor's cache with it.
     final <T> void prefetch(List<T> all, int index, Function<T, RowKey> row) {
         if (index % PREFETCHED_MAX != 0 || all.size() - index < PREFETCHED_MIN || !rows.gainFromPrefetch()) return;
+        if (rows.ranges().hasValueOf(row.apply(all.get(index)))) return;
         int[] hashes = new int[Math.min(PREFETCHED_MAX, all.size() - index)];
         for (int i = 0; i < hashes.length; i++)
             hashes[i] = row.apply(all.get(index + i)).hashCode();

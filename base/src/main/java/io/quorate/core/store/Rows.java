@@ -147,11 +147,11 @@ public final class Rows {
     }
 
     private @Nullable Version copyOf(RowKey key) {
-        Version cached = isCached(key) ? cache.get(partition, key, newestLsn) : null;
+        Version cached = isCachedSingly(key) ? cache.get(partition, key, newestLsn) : null;
         if (cached != null) return cached;
         Version pending = overlay.get(key);
         if (pending != null) return pending;
-        byte[] value = cachedValue(key);
+        byte[] value = cachedValue(key, false);
         if (value == null) value = store.get(partition, key);
         if (OrderedStore.isNotResident(value)) return null;
         // That there is no row is worth as much as a row: the store would search all its files again.
@@ -162,14 +162,16 @@ public final class Rows {
 
     /// Caches a row that was read.
     private void keep(Version version) {
-        if (!isCached(version.key)) return;
-        ranges.cachedSingly(version.key);
-        cache.put(partition, version);
+        if (isCachedSingly(version.key)) cache.put(partition, version);
+    }
+
+    private boolean isCachedSingly(RowKey key) {
+        return isCached(key) && !ranges.hasValueOf(key);
     }
 
     /// See [CachedRanges#value].
-    byte @Nullable [] cachedValue(RowKey key) {
-        byte[] value = ranges.value(key);
+    byte @Nullable [] cachedValue(RowKey key, boolean isUse) {
+        byte[] value = ranges.value(key, isUse);
         CacheAudit audit = value == null ? null : audit();
         if (value != null && audit != null) audit.checkVersion(new Version(key, value, 0));
         return value;
@@ -363,13 +365,12 @@ public final class Rows {
                     boolean isFollowed = rules.hold(Rule.CACHE_FOLLOWS_WRITES) || row instanceof WriteSet.Change.Put;
                     RangeSet.Written written = isFollowed ? ranges.wrote(row) : RangeSet.Written.OUTSIDE;
                     if (written == RangeSet.Written.ONLY_HERE) continue;
-                    boolean isInRange =
-                            written == RangeSet.Written.INSIDE && row.key().kind() == RowKey.ELEMENT_SPACE;
+
                     hot.forget(row.key());
                     if (!isCached(row.key())) continue;
                     var version = new Version(row.key(), row.newValue(), lsn);
                     // The rows of a large record would evict the rows that are in use.
-                    if (isLarge || (isSweeping || isInRange) && version.isAbsent())
+                    if (isLarge || written == RangeSet.Written.INSIDE || isSweeping && version.isAbsent())
                         cache.remove(partition, version.key);
                     else if (isReadInOrder(row, isOfStream)) cache.replace(partition, version);
                     else cache.put(partition, version);

@@ -83,12 +83,19 @@ class NewCollectionsTest {
     }
 
     @Test
-    void itsRowsEnterTheRowCacheOnlyWhenTheyAreReadSingly() {
+    void itsRowsEnterTheRowCacheOnlyOnceAValueIsTooLongForItsRange() {
         long generation = create(100);
         apply();
-        assertThat(memory.cachedRowCount()).isZero();
         assertThat(begin().row(element(generation, 7))).isPresent();
-        assertThat(memory.cachedRowCount()).isOne();
+        assertThat(memory.cachedRowCount()).isZero();
+
+        byte[] longValue = new byte[RangeSet.VALUE_BYTES_MAX + 1];
+        write(transaction -> transaction.putElement(element(generation, 7), longValue));
+        apply();
+        store.isWarm = false;
+        assertThat(begin().row(element(generation, 7)).orElseThrow()).isEqualTo(longValue);
+        assertThat(begin().row(element(generation, 8))).isPresent();
+        assertThat(memory.cachedRowCount()).isEqualTo(2);
     }
 
     @Test

@@ -13,12 +13,13 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PackedRowsTest {
     private static final byte[] FIRST = {};
     private static final byte[] END = {(byte) 0xff};
 
-    private final PackedRows rows = new PackedRows();
+    private final PackedRows rows = new PackedRows(FIRST);
     private final NavigableMap<byte[], byte[]> model = new TreeMap<>(Arrays::compareUnsigned);
 
     /// A key of few different bytes, so that many are prefixes of others.
@@ -49,6 +50,24 @@ class PackedRowsTest {
         assertThat(rows.bytes()).isBetween(modelBytes(), 2 * modelBytes() + 300L * model.size() + 2_000);
         remove(FIRST, END);
         assertThat(rows.bytes()).isZero();
+    }
+
+    /// A page compares the bytes behind those that its keys share, and these change as keys come and go.
+    @ParameterizedTest
+    @ValueSource(ints = {3, 8, 9, 200})
+    void keysThatShareLongBeginningsAgreeWithASortedMap(int sharedBytesMax) {
+        var random = new SplittableRandom(sharedBytesMax);
+        for (int i = 1; i <= 12_000; i++) {
+            byte[] rest = key(random, 7);
+            int shared = random.nextInt(20) == 0 ? random.nextInt(sharedBytesMax) : sharedBytesMax;
+            byte[] key = new byte[shared + rest.length];
+            Arrays.fill(key, 0, shared, (byte) (i % 2 == 0 ? 0 : 0xfe));
+            System.arraycopy(rest, 0, key, shared, rest.length);
+            if (random.nextInt(3) == 0) remove(key);
+            else put(key, new byte[random.nextInt(3)]);
+            if (i % 1_000 == 0) assertAgreesFrom(key);
+        }
+        assertAgreesFrom(FIRST);
     }
 
     @Test
@@ -105,8 +124,8 @@ class PackedRowsTest {
     private void assertAgreesFrom(byte[] key) {
         int rank = model.headMap(key).size();
         assertThat(rows.rank(key)).isEqualTo(rank);
-        assertAgrees(rows.from(rank, FIRST), key);
-        assertAgrees(rows.from(key, FIRST), key);
+        assertAgrees(rows.from(rank), key);
+        assertAgrees(rows.from(key), key);
     }
 
     private void assertAgrees(PackedRows.Cursor cursor, byte[] key) {
