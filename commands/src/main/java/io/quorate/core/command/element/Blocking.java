@@ -6,8 +6,7 @@ import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.number.ExtendedFloat;
 import io.quorate.core.store.Key;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// write to one of its keys. Inside `MULTI` and scripts it answers at once, as if its time were over.
 public final class Blocking {
     private static final int MILLIS_PER_SECOND = 1_000;
-    private static final BigDecimal MILLIS_MAX = BigDecimal.valueOf(Long.MAX_VALUE);
+    private static final BigInteger MILLIS_MAX = BigInteger.valueOf(Long.MAX_VALUE);
     private static final String OUT_OF_RANGE = "ERR timeout is out of range";
 
     private static final byte[][] NO_ARGUMENTS = {};
@@ -52,17 +51,15 @@ public final class Blocking {
     /// @return milliseconds, rounded up
     /// @throws Refusal if it is not a number, negative, or too large
     public static long seconds(Execution execution, int place) {
-        @Nullable BigDecimal exact;
+        @Nullable BigInteger millis;
         try {
-            exact = ExtendedFloat.parse(execution.argument(place))
+            millis = ExtendedFloat.parse(execution.argument(place))
                     .times(MILLIS_PER_SECOND)
-                    .value();
+                    .ceiling();
         } catch (Refusal _) {
             throw new Refusal("ERR timeout is not a float or out of range");
         }
-        if (exact == null) throw new Refusal(OUT_OF_RANGE);
-        BigDecimal millis = exact.setScale(0, RoundingMode.CEILING);
-        if (millis.compareTo(MILLIS_MAX) > 0) throw new Refusal(OUT_OF_RANGE);
+        if (millis == null || millis.compareTo(MILLIS_MAX) > 0) throw new Refusal(OUT_OF_RANGE);
         if (millis.signum() < 0) throw new Refusal("ERR timeout is negative");
         return inRange(execution, millis.longValueExact());
     }

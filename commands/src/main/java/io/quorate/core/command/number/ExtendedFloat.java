@@ -4,8 +4,8 @@ import io.quorate.core.command.Errors;
 import io.quorate.core.command.Refusal;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// @see <a href="https://en.wikipedia.org/wiki/Extended_precision#x86_extended_precision_format">x86 extended
 ///     precision format</a>
 public final class ExtendedFloat {
-    public static final ExtendedFloat ZERO = new ExtendedFloat(BigDecimal.ZERO);
+    public static final ExtendedFloat ZERO = new ExtendedFloat(BigInteger.ZERO, 0);
     /// Infinity of either sign: the sign affects nothing that is read or stored.
-    private static final ExtendedFloat INFINITE = new ExtendedFloat(null);
+    private static final ExtendedFloat INFINITE = new ExtendedFloat(null, 0);
 
     private static final int SIGNIFICANT_BITS = 64;
     /// Exponent of the lowest bit of the smallest number.
@@ -38,20 +38,27 @@ public final class ExtendedFloat {
     /// Digits after the point that Redis prints.
     private static final int FRACTION_DIGITS = 17;
 
+    /// The powers of ten that usual numbers need.
+    private static final List<BigInteger> POWERS =
+            IntStream.range(0, 40).mapToObj(BigInteger.TEN::pow).toList();
+
     private static final Pattern DECIMAL = Pattern.compile("([+-]?)(\\d*)(?:\\.(\\d*))?(?:[eE]([+-]?\\d+))?");
     private static final Pattern HEXADECIMAL =
             Pattern.compile("([+-]?)0[xX]([0-9a-fA-F]*)(?:\\.([0-9a-fA-F]*))?(?:[pP]([+-]?\\d+))?");
     private static final Pattern INFINITY = Pattern.compile("[+-]?inf(?:inity)?", Pattern.CASE_INSENSITIVE);
 
     private static final List<ExtendedFloat> DIGITS = IntStream.range(0, 10)
-            .mapToObj(digit -> digit == 0 ? ZERO : new ExtendedFloat(BigDecimal.valueOf(digit)))
+            .mapToObj(digit -> rounded(BigInteger.valueOf(digit), 0))
             .toList();
 
-    /// The exact value; null if it is infinite.
-    private final @Nullable BigDecimal value;
+    /// The value is `significand * 2^exponent`. Null if it is infinite.
+    private final @Nullable BigInteger significand;
 
-    private ExtendedFloat(@Nullable BigDecimal value) {
-        this.value = value;
+    private final int exponent;
+
+    private ExtendedFloat(@Nullable BigInteger significand, int exponent) {
+        this.significand = significand;
+        this.exponent = exponent;
     }
 
     /// Parses all that C's `strtold` parses: decimal, hexadecimal and infinite numbers.
@@ -62,11 +69,12 @@ public final class ExtendedFloat {
         if (text.length == 0 || text.length > TEXT_BYTES_MAX) throw new Refusal(Errors.NOT_A_FLOAT);
         if (text.length == 1 && Character.isDigit(text[0])) return DIGITS.get(text[0] - '0'); // most time-outs
         String string = new String(text, StandardCharsets.ISO_8859_1);
-        if (INFINITY.matcher(string).matches()) return INFINITE;
+
         Matcher decimal = DECIMAL.matcher(string);
         if (decimal.matches()) return parse(decimal, 10);
         Matcher hexadecimal = HEXADECIMAL.matcher(string);
         if (hexadecimal.matches()) return parse(hexadecimal, 16);
+        if (INFINITY.matcher(string).matches()) return INFINITE;
         throw new Refusal(Errors.NOT_A_FLOAT);
     }
 
@@ -80,9 +88,9 @@ public final class ExtendedFloat {
         int exponent = exponent(parts.group(4));
         ExtendedFloat parsed = radix == 10
                 ? ofDecimal(unscaled, exponent - fraction.length())
-                : ofBinary(unscaled, exponent - 4 * fraction.length());
+                : rounded(unscaled, exponent - 4 * fraction.length());
         // A number that is not zero but would round to zero or infinity is out of range.
-        if (parsed.value == null || parsed.value.signum() == 0) throw new Refusal(Errors.NOT_A_FLOAT);
+        if (parsed.significand == null || parsed.significand.signum() == 0) throw new Refusal(Errors.NOT_A_FLOAT);
         return parsed;
     }
 
@@ -96,89 +104,75 @@ public final class ExtendedFloat {
     }
 
     private static ExtendedFloat ofDecimal(BigInteger unscaled, int exponent) {
-        var exact = new BigDecimal(unscaled, -exponent);
-        int firstDigitExponent = exact.precision() - exact.scale() - 1;
+        int firstDigitExponent = new BigDecimal(unscaled).precision() + exponent - 1;
         if (firstDigitExponent > DECIMAL_EXPONENT_MAX) return INFINITE;
         if (firstDigitExponent < DECIMAL_EXPONENT_MIN) return ZERO;
-        return rounded(exact);
+        if (exponent >= 0) return rounded(unscaled.multiply(tenTo(exponent)), 0);
+        BigInteger divisor = tenTo(-exponent);
+        // The quotient gets bits beyond the significant ones. Its last bit stands for any remainder, which breaks a
+        // tie.
+        int shift = Math.max(
+                0, SIGNIFICANT_BITS + 2 + divisor.bitLength() - unscaled.abs().bitLength());
+        BigInteger[] parts = unscaled.abs().shiftLeft(shift).divideAndRemainder(divisor);
+        BigInteger quotient = parts[1].signum() == 0 ? parts[0] : parts[0].setBit(0);
+        return rounded(unscaled.signum() < 0 ? quotient.negate() : quotient, -shift);
     }
 
-    private static ExtendedFloat ofBinary(BigInteger unscaled, int exponent) {
-        int firstBitExponent = unscaled.bitLength() - 1 + exponent;
-        if (firstBitExponent >= EXPONENT_MAX) return INFINITE;
-        if (firstBitExponent < EXPONENT_MIN - 1) return ZERO;
-        return rounded(scaled(unscaled, exponent));
+    private static BigInteger tenTo(int exponent) {
+        return exponent < POWERS.size() ? POWERS.get(exponent) : BigInteger.TEN.pow(exponent);
     }
 
-    /// Rounds an exact number to this format.
-    private static ExtendedFloat rounded(BigDecimal exact) {
-        if (exact.signum() == 0) return ZERO;
-        BigInteger numerator = exact.unscaledValue().abs();
-        BigInteger denominator = BigInteger.ONE;
-        if (exact.scale() > 0) denominator = BigInteger.TEN.pow(exact.scale());
-        else numerator = numerator.multiply(BigInteger.TEN.pow(-exact.scale()));
-        // The estimate may be one bit too many, which only the quotient shows.
-        int exponent = numerator.bitLength() - denominator.bitLength() - SIGNIFICANT_BITS;
-        BigInteger quotient = quotient(numerator, denominator, Math.max(exponent, EXPONENT_MIN));
-        if (quotient.bitLength() > SIGNIFICANT_BITS) {
-            exponent++;
-            quotient = quotient(numerator, denominator, Math.max(exponent, EXPONENT_MIN));
-        }
-        exponent = Math.max(exponent, EXPONENT_MIN);
-        if (quotient.signum() == 0) return ZERO;
-        if (quotient.bitLength() + exponent > EXPONENT_MAX) return INFINITE;
-        return new ExtendedFloat(scaled(exact.signum() < 0 ? quotient.negate() : quotient, exponent));
+    /// Rounds `exact * 2^exponent` to this format.
+    private static ExtendedFloat rounded(BigInteger exact, int exponent) {
+        int dropped = Math.max(0, Math.max(exact.abs().bitLength() - SIGNIFICANT_BITS, EXPONENT_MIN - exponent));
+        BigInteger kept = nearest(exact, -dropped);
+        if (kept.signum() == 0) return ZERO;
+        boolean isTooLarge = kept.abs().bitLength() + exponent + dropped > EXPONENT_MAX;
+        return isTooLarge ? INFINITE : new ExtendedFloat(kept, exponent + dropped);
     }
 
-    /// `numerator / denominator / 2^exponent` as the nearest whole number.
-    private static BigInteger quotient(BigInteger numerator, BigInteger denominator, int exponent) {
-        BigInteger dividend = exponent < 0 ? numerator.shiftLeft(-exponent) : numerator;
-        BigInteger divisor = exponent > 0 ? denominator.shiftLeft(exponent) : denominator;
-        return new BigDecimal(dividend)
-                .divide(new BigDecimal(divisor), 0, RoundingMode.HALF_EVEN)
-                .toBigInteger();
-    }
-
-    /// `unscaled * 2^exponent`, exactly.
-    private static BigDecimal scaled(BigInteger unscaled, int exponent) {
-        if (exponent >= 0) return new BigDecimal(unscaled.shiftLeft(exponent));
-        // 2^-n = 5^n * 10^-n.
-        int trailingZeroes = Math.min(-exponent, unscaled.getLowestSetBit());
-        int power = -exponent - trailingZeroes;
-        return new BigDecimal(
-                unscaled.shiftRight(trailingZeroes)
-                        .multiply(BigInteger.valueOf(5).pow(power)),
-                power);
+    /// The whole number nearest to `exact * 2^exponent`; of two such, the even one.
+    private static BigInteger nearest(BigInteger exact, int exponent) {
+        BigInteger floor = exact.shiftLeft(exponent);
+        int half = -exponent - 1;
+        boolean isUp = half >= 0 && exact.testBit(half) && (exact.getLowestSetBit() < half || floor.testBit(0));
+        return isUp ? floor.add(BigInteger.ONE) : floor;
     }
 
     public boolean isFinite() {
-        return value != null;
+        return significand != null;
     }
 
-    /// The exact value; null if it is infinite.
-    @Nullable
-    public BigDecimal value() {
-        return value;
+    /// The least whole number that is not below this one; null if it is infinite.
+    public @Nullable BigInteger ceiling() {
+        return significand == null
+                ? null
+                : significand.negate().shiftLeft(exponent).negate();
     }
 
     /// The rounded product; infinite if this number is, or if the product is too large.
     public ExtendedFloat times(int factor) {
-        return value == null ? INFINITE : rounded(value.multiply(BigDecimal.valueOf(factor)));
+        return significand == null ? INFINITE : rounded(significand.multiply(BigInteger.valueOf(factor)), exponent);
     }
 
     /// The rounded sum; infinite if an operand is infinite or the sum is too large.
     public ExtendedFloat plus(ExtendedFloat other) {
-        if (value == null || other.value == null) return INFINITE;
-        return rounded(value.add(other.value));
+        if (significand == null || other.significand == null) return INFINITE;
+        int lower = Math.min(exponent, other.exponent);
+        return rounded(
+                significand.shiftLeft(exponent - lower).add(other.significand.shiftLeft(other.exponent - lower)),
+                lower);
     }
 
     /// The number as Redis prints it: 17 digits after the point, without trailing zeros.
     ///
     /// @throws IllegalStateException if it is infinite
     public byte[] toBytes() {
-        if (value == null) throw new IllegalStateException("infinity has no digits");
-        BigDecimal printed = value.setScale(FRACTION_DIGITS, RoundingMode.HALF_EVEN);
-        String text = printed.signum() == 0 ? "0" : printed.stripTrailingZeros().toPlainString();
-        return text.getBytes(StandardCharsets.US_ASCII);
+        if (significand == null) throw new IllegalStateException("infinity has no digits");
+        BigInteger digits = nearest(significand.multiply(tenTo(FRACTION_DIGITS)), exponent);
+        byte[] text = new BigDecimal(digits, FRACTION_DIGITS).toPlainString().getBytes(StandardCharsets.US_ASCII);
+        int end = text.length;
+        while (text[end - 1] == '0') end--;
+        return Arrays.copyOf(text, text[end - 1] == '.' ? end - 1 : end);
     }
 }
