@@ -169,9 +169,11 @@ public final class Claims {
         var deleted = new ArrayList<StreamId>();
         long looked = LOOKED_FOR_EACH * count;
         @Nullable StreamId next = from;
-        while (next != null && looked > 0 && claimed.size() + deleted.size() < count) {
+        // The portions grow, so that little is read if the first entries can be claimed.
+        for (long wanted = count; next != null && looked > 0 && claimed.size() + deleted.size() < count; ) {
+            long portion = Math.min(Math.min(looked, wanted), PORTION);
+            wanted = LOOKED_FOR_EACH * portion;
             // One more than is looked at: the place to continue.
-            long portion = Math.min(Math.min(looked, LOOKED_FOR_EACH * count), PORTION);
             List<PendingEntry> entries = group.pending(next, StreamId.MAX, portion + 1);
             next = entries.size() > portion ? entries.getLast().id() : null;
             List<PendingEntry> some = next == null ? entries : entries.subList(0, (int) portion);
