@@ -206,11 +206,10 @@ final class Storage implements AutoCloseable {
     boolean keepsWayBack() {
         try {
             if (data.isNew()) data.finishUpgrade();
-            return !data.isUpgraded();
         } catch (IOException failure) {
             NodeLog.warn("upgrade.not-finished", "why", failure);
-            return true;
         }
+        return !data.isUpgraded();
     }
 
     /// See [DataFolder#finishUpgrade()]. Returns as [#needsShards].

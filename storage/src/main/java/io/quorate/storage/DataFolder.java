@@ -80,6 +80,7 @@ public final class DataFolder implements AutoCloseable {
     private final Path folder;
     private final FolderLock lock;
     private boolean isNew;
+    private volatile boolean isUpgraded;
 
     private DataFolder(Path folder, FolderLock lock) {
         this.folder = folder;
@@ -145,12 +146,14 @@ public final class DataFolder implements AutoCloseable {
     private void mark(int version) throws IOException {
         if (Files.notExists(folder.resolve(SHARD_COUNT))) writeShardCount(1);
         writeFormat(FORMAT_WORDS + version);
+        isUpgraded = version == FORMAT_VERSION;
     }
 
     /// Has the last release refuse the folder, before a single node writes what that release cannot read. In a
     /// cluster the feature level does so. Durable when the call returns.
     public synchronized void finishUpgrade() throws IOException {
-        if (!isUpgraded()) writeFormat(FORMAT_WORDS + FORMAT_VERSION);
+        if (!isUpgraded) writeFormat(FORMAT_WORDS + FORMAT_VERSION);
+        isUpgraded = true;
     }
 
     /// True if this process has made the folder.
@@ -159,8 +162,8 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /// True after [#finishUpgrade()].
-    public boolean isUpgraded() throws IOException {
-        return (FORMAT_WORDS + FORMAT_VERSION).equals(format());
+    public boolean isUpgraded() {
+        return isUpgraded;
     }
 
     /// Locks a folder and creates its missing parts. The caller has made sure that any content is a node's.
@@ -312,16 +315,17 @@ public final class DataFolder implements AutoCloseable {
                 + " but no file FORMAT: it is not Quorate's; give an empty folder or a new one with --data");
     }
 
-    private void prepare(boolean isUpgraded) throws IOException, UnusableStoreException {
+    private void prepare(boolean hasNewRows) throws IOException, UnusableStoreException {
         if (recovering().isPresent()) {
             throw new UnusableStoreException("the recovery of data folder " + folder
                     + " was interrupted: run `quorate recover " + folder + "` again");
         }
         isNew = format() == null;
         int version = isNew ? 0 : requireKnownFormat();
+        isUpgraded = version == FORMAT_VERSION;
         // A folder that has lost its file SHARDS must not pass for one with a single shard.
         boolean isDamaged = version >= SHARDS_VERSION && Files.notExists(folder.resolve(SHARD_COUNT));
-        if (version < RELEASED_VERSION && !isDamaged) mark(isUpgraded ? FORMAT_VERSION : RELEASED_VERSION);
+        if (version < RELEASED_VERSION && !isDamaged) mark(hasNewRows ? FORMAT_VERSION : RELEASED_VERSION);
         Files.createDirectories(log());
         Files.createDirectories(rows());
         SyncedFiles.syncFolder(folder);
