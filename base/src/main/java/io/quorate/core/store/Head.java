@@ -3,6 +3,7 @@ package io.quorate.core.store;
 import io.quorate.core.wire.MalformedException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
@@ -15,6 +16,8 @@ import java.util.Arrays;
 ///
 /// A hash whose fields expire has a type number of its own, too, and the payload `| generation u64 | first deadline of
 /// a field u64 | rest |`. A hash keeps this form once one of its fields has had a deadline.
+///
+/// If the highest bit of the generation is set, the rest is preceded by `| home u16 |`: see [#home()].
 public final class Head {
     /// The type of a string.
     public static final int STRING = 1;
@@ -35,11 +38,16 @@ public final class Head {
     /// Deadline of a key that never expires.
     public static final long NO_DEADLINE = Long.MAX_VALUE;
 
+    /// Home of a value whose rows, if any, lie in the slot of its key.
+    public static final int NO_HOME = -1;
+
     /// Arrival of a value that was written without one.
     public static final long NO_ARRIVAL = 0;
 
-    /// Most bytes in front of the content: type, deadline, arrival, generation and the first deadline of a field.
-    public static final int PREFIX_BYTES_MAX = 1 + 4 * Long.BYTES;
+    /// Most bytes in front of the content: type, deadline, arrival, generation, first deadline of a field, and home.
+    public static final int PREFIX_BYTES_MAX = 1 + 4 * Long.BYTES + Short.BYTES;
+
+    private static final long HOME_FLAG = Long.MIN_VALUE;
 
     private static final int DEADLINE_FLAG = 0x80;
     private static final int ARRIVAL_FLAG = 0x40;
@@ -216,7 +224,31 @@ public final class Head {
     /// The generation of the rows that hold a collection's elements or a string's bytes; [#NO_GENERATION] if
     /// the key has no rows beside this one.
     public long generation() {
-        return form() == STRING ? NO_GENERATION : number(valueOffset());
+        return form() == STRING ? NO_GENERATION : number(valueOffset()) & ~HOME_FLAG;
+    }
+
+    /// The slot of these rows if that is not the key's, because `RENAME` has left them in place; else [#NO_HOME].
+    public int home() {
+        return hasHome() ? (int) number(restOffset() - Long.BYTES) & 0xffff : NO_HOME;
+    }
+
+    private boolean hasHome() {
+        return form() != STRING && number(valueOffset()) < 0;
+    }
+
+    /// True if another value of the same key has the same rows beside its head, or both have none.
+    public boolean hasRowsOf(Head other) {
+        return generation() == other.generation() && home() == other.home();
+    }
+
+    /// The same value with another [#home()].
+    public Head withHome(int slot) {
+        if (slot == home()) return this;
+        int at = restOffset() - (hasHome() ? Short.BYTES : 0);
+        var changed = ByteBuffer.allocate(at + (slot == NO_HOME ? 0 : Short.BYTES) + row.length - restOffset());
+        changed.put(row, 0, at).putLong(valueOffset(), slot == NO_HOME ? generation() : generation() | HOME_FLAG);
+        if (slot != NO_HOME) changed.putShort((short) slot);
+        return decode(changed.put(rest()).array());
     }
 
     /// True for a hash whose fields have or had deadlines.
@@ -239,15 +271,20 @@ public final class Head {
         return (long) LONG.get(row, from);
     }
 
-    /// The part of a collection's head behind the generation, and behind the first deadline of a field.
+    /// The part of a collection's head behind the generation, the first deadline of a field, and the home.
     public byte[] rest() {
-        return Arrays.copyOfRange(row, valueOffset() + (hasTimes() ? 2 : 1) * Long.BYTES, row.length);
+        return Arrays.copyOfRange(row, restOffset(), row.length);
+    }
+
+    /// Index in [#row()] at which the [#rest()] begins.
+    public int restOffset() {
+        return valueOffset() + (hasTimes() ? 2 : 1) * Long.BYTES + (hasHome() ? Short.BYTES : 0);
     }
 
     /// The same collection with its rows under another generation.
     public Head withGeneration(long generation) {
         byte[] moved = row.clone();
-        putLong(moved, valueOffset(), generation);
+        putLong(moved, valueOffset(), hasHome() ? generation | HOME_FLAG : generation);
         return new Head(moved, rowLength, deadlineMillis);
     }
 

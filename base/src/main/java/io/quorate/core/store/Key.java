@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// - Row of a buried generation: `| 5 u8 | slot u16 | generation u64 |`. Of a buried range of a generation that a key
 ///   still uses: `| 5 u8 | slot u16 | generation u64 | first element | -> element behind the last`.
 ///
+/// The slot of the last two is that of the key under which the collection was made: see [Head#home()].
+///
 /// In database n, 8 n is added to the first byte: see [RowKey].
 public final class Key {
     /// Bits of a slot number.
@@ -46,10 +48,13 @@ public final class Key {
 
     private final byte[] bytes;
     private final RowKey head;
+    /// The slot in the keys of element rows.
+    private final short elementSlot;
 
-    private Key(byte[] bytes, RowKey head) {
+    private Key(byte[] bytes, RowKey head, int elementSlot) {
         this.bytes = bytes;
         this.head = head;
+        this.elementSlot = (short) elementSlot;
     }
 
     /// A key in database 0.
@@ -64,9 +69,10 @@ public final class Key {
     public static Key of(int database, byte[] bytes) {
         byte[] row = new byte[HEAD_PREFIX + bytes.length];
         row[0] = space(database, RowKey.HEAD_SPACE);
-        putLong(row, 1, placeOf(bytes, 0, bytes.length));
+        long place = placeOf(bytes, 0, bytes.length);
+        putLong(row, 1, place);
         System.arraycopy(bytes, 0, row, HEAD_PREFIX, bytes.length);
-        return new Key(bytes, new RowKey(row));
+        return new Key(bytes, new RowKey(row), (int) (place >>> HASH_BITS));
     }
 
     /// The hash code of the head row of the key that has the bytes with `from <= index < to`.
@@ -144,6 +150,24 @@ public final class Key {
         return new RowKey(row);
     }
 
+    /// This key, with the [#element] rows of one of its values. They lie in another slot if the value has been renamed.
+    public Key holding(Head value) {
+        int slot = value.home() == Head.NO_HOME ? slot() : value.home();
+        return slot == elementSlot ? this : new Key(bytes, head, slot);
+    }
+
+    /// The row that would [bury][#buried(long)] the elements of one of this key's values, and so names them. Values in
+    /// different slots may have the same generation.
+    public RowKey buried(Head value) {
+        return holding(value).buried(value.generation());
+    }
+
+    /// A value whose rows are those of this key, as the value of a key in the same database.
+    public Head valueFor(Key holder, Head value) {
+        boolean isAway = elementSlot != holder.slot() && value.generation() != Head.NO_GENERATION;
+        return value.withHome(isAway ? elementSlot : Head.NO_HOME);
+    }
+
     /// The row of an element of this key's collection.
     ///
     /// @param generation the generation of the collection's element rows
@@ -167,8 +191,8 @@ public final class Key {
     private RowKey inGeneration(int kind, long generation, byte[] element) {
         byte[] row = new byte[ELEMENT_PREFIX + element.length];
         row[0] = space(database(), kind);
-        row[1] = head.bytes()[1];
-        row[2] = head.bytes()[2];
+        row[1] = (byte) (elementSlot >>> Byte.SIZE);
+        row[2] = (byte) elementSlot;
         putLong(row, 3, generation);
         System.arraycopy(element, 0, row, ELEMENT_PREFIX, element.length);
         return new RowKey(row);
@@ -183,6 +207,13 @@ public final class Key {
     public static RowKey inGeneration(RowKey row, long generation) {
         byte[] moved = row.bytes().clone();
         putLong(moved, 3, generation);
+        return new RowKey(moved);
+    }
+
+    /// As above, in the slot and the generation of another such row.
+    public static RowKey inGenerationOf(RowKey row, RowKey other) {
+        byte[] moved = row.bytes().clone();
+        System.arraycopy(other.bytes(), 1, moved, 1, ELEMENT_PREFIX - 1);
         return new RowKey(moved);
     }
 
@@ -252,7 +283,7 @@ public final class Key {
         return getLong(row, 1);
     }
 
-    /// The slot of a head row's key.
+    /// The slot of a head row's key. An element row has its slot in the same place.
     public static int slotOfHead(RowKey head) {
         return (int) (placeOf(head) >>> HASH_BITS);
     }

@@ -137,9 +137,9 @@ public final class Transaction extends RowTransaction {
         return span == null ? micros : span.reading(readingCount++, micros);
     }
 
-    /// True if the elements of one key may become those of another without a copy.
+    /// True if the elements of one key may become those of another in its database without a copy.
     public boolean sharesRows(Key one, Key other) {
-        return one.slot() == other.slot() && (span == null || span.isTogether(one, other));
+        return (one.slot() == other.slot() || isUpgraded()) && (span == null || span.isTogether(one, other));
     }
 
     /// The last millisecond in which no later write to the partition can arrive.

@@ -94,6 +94,11 @@ final class Writes {
         return ranges.stream().anyMatch(range -> range.from().compareTo(row) <= 0 && row.compareTo(range.to()) < 0);
     }
 
+    /// Bytes that count towards the limit.
+    long bytes() {
+        return bytes;
+    }
+
     /// Number of created keys minus number of deleted keys.
     long keyCountChange() {
         return keyCountChange;
@@ -134,8 +139,8 @@ final class Writes {
         }
         index(key, head.deadlineMillis(), former);
         index(key, head.fieldDeadlineMillis(), former);
-        if (former != null && former.generation() != head.generation()) bury(key, former);
-        if (head.generation() != Head.NO_GENERATION) unbury(key.buried(head.generation()));
+        if (former != null && !former.hasRowsOf(head)) bury(key, former);
+        if (head.generation() != Head.NO_GENERATION) unbury(key.buried(head));
         put(key.head(), head.row());
     }
 
@@ -167,7 +172,7 @@ final class Writes {
 
     /// Marks the elements of a head for deletion.
     private void bury(Key key, Head head) {
-        if (head.generation() != Head.NO_GENERATION) put(key.buried(head.generation()), NO_BYTES);
+        if (head.generation() != Head.NO_GENERATION) put(key.buried(head), NO_BYTES);
     }
 
     /// Cancels the burial of a generation: a key that was deleted in this transaction had it, and another key has it

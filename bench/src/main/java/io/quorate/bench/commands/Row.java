@@ -152,7 +152,8 @@ record Row(Command command, String example, int size, Keys keys, List<String> mi
         boolean isSecond = false;
         for (int i = 0; i < types.size(); i++) {
             if (Rows.isAbsent(example, i, types.size())) {
-                all.add(new Key("{b}" + own + i, Optional.empty()));
+                // A new name seldom has the slot of the old one.
+                all.add(new Key((example.startsWith("RENAME") ? "b" : "{b}") + own + i, Optional.empty()));
                 continue;
             }
             var original =

@@ -63,6 +63,12 @@ final class Rows {
 
     private static void add(List<Row> rows, Command command, String example, int size) {
         boolean isRead = !command.mayWrite() && !example.matches("(ONCE|WITHRECEIPT) .*");
+        if (size > Originals.SMALL && example.startsWith("BITOP ")) {
+            // It writes only what differs from its destination, so that is either new, or differs in one place.
+            rows.add(new Row(command, example, size, Keys.FRESH, List.of()));
+            rows.add(new Row(command, example, size, Keys.SHARED, writes(rows.getLast())));
+            return;
+        }
         rows.add(new Row(command, example, size, isRead ? Keys.ORIGINAL : keysOfWrite(example, size), List.of()));
         if (isRead) rows.add(new Row(command, example, size, Keys.SHARED, writes(rows.getLast())));
         if (size > Originals.SMALL && example.matches("ZADD %zset %number %member|ZINCRBY .*"))

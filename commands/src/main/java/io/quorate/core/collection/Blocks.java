@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Changes to blocks are part of the transaction at once; [#save()] adds the changed head.
 public final class Blocks {
-    private static final int BLOCK_BYTES = 1_024;
+    static final int BLOCK_BYTES = 1_024;
     /// Most bytes of a string that is changed in the head row: each change writes all of them.
-    private static final int COMPACT_BYTES_MAX = 4_096;
+    static final int COMPACT_BYTES_MAX = 4_096;
 
     private static final byte[] NO_BYTES = new byte[0];
     private static final byte[] ZEROS = new byte[BLOCK_BYTES];
@@ -39,7 +39,7 @@ public final class Blocks {
     private final Transaction transaction;
     private final Key key;
     private final long deadlineMillis;
-    private long generation;
+    private ElementRows rows;
     private int length;
 
     /// A row with all bytes of the string from `wholeAt` on; changed in place only if `isOwn`. Null if the string is in
@@ -56,10 +56,10 @@ public final class Blocks {
         this.transaction = transaction;
         this.key = key;
         deadlineMillis = head == null ? Head.NO_DEADLINE : head.deadlineMillis();
-        generation = head == null ? Head.NO_GENERATION : head.generation();
+        rows = ElementRows.of(transaction, key, head);
         if (head == null) {
             whole = NO_BYTES;
-        } else if (generation == Head.NO_GENERATION) {
+        } else if (rows.generation() == Head.NO_GENERATION) {
             whole = head.row();
             wholeAt = head.valueOffset();
             length = head.valueLength();
@@ -133,7 +133,7 @@ public final class Blocks {
         int first = from / BLOCK_BYTES;
         int end = (from + count - 1) / BLOCK_BYTES + 1;
         long sum = 0;
-        for (long bits : rows().range(name(first), name(end), end - first, row -> bitCount(row, from, from + count)))
+        for (long bits : rows.range(name(first), name(end), end - first, row -> bitCount(row, from, from + count)))
             sum += bits;
         return sum;
     }
@@ -158,7 +158,7 @@ public final class Blocks {
     private boolean areCached(int from, int count) {
         if (count <= BLOCK_BYTES) return false;
         transaction.requireReadable(count);
-        return rows().cachedCount(name(from / BLOCK_BYTES), name((from + count - 1) / BLOCK_BYTES + 1)) >= 0;
+        return rows.cachedCount(name(from / BLOCK_BYTES), name((from + count - 1) / BLOCK_BYTES + 1)) >= 0;
     }
 
     /// Copies bytes straight from their rows.
@@ -166,7 +166,7 @@ public final class Blocks {
         int first = from / BLOCK_BYTES;
         int end = (from + count - 1) / BLOCK_BYTES + 1;
         long bytes = 0;
-        for (int copied : rows().range(name(first), name(end), end - first, row -> copy(row, from, count, into, at)))
+        for (int copied : rows.range(name(first), name(end), end - first, row -> copy(row, from, count, into, at)))
             bytes += copied;
         transaction.countRead(count - bytes); // as in inRows
     }
@@ -194,8 +194,8 @@ public final class Blocks {
     }
 
     private List<Element> between(int first, int end) {
-        if (end - first > 1) return rows().range(name(first), name(end), end - first);
-        byte[] block = rows().get(name(first));
+        if (end - first > 1) return rows.range(name(first), name(end), end - first);
+        byte[] block = rows.get(name(first));
         return block == null ? List.of() : List.of(new Element(name(first), block));
     }
 
@@ -213,7 +213,7 @@ public final class Blocks {
     /// @param places indices of bytes, from 0
     public void require(IntStream places) {
         if (whole != null) return;
-        rows().require(places.map(place -> place / BLOCK_BYTES)
+        rows.require(places.map(place -> place / BLOCK_BYTES)
                 .distinct()
                 .mapToObj(Blocks::name)
                 .toList());
@@ -230,7 +230,7 @@ public final class Blocks {
             System.arraycopy(bytes, 0, ownWhole(whole, end), at, bytes.length);
             return;
         }
-        if (whole != null) spread(whole);
+        spread();
         length = end;
         if (bytes.length == 0) return;
         int first = at / BLOCK_BYTES;
@@ -242,10 +242,10 @@ public final class Blocks {
             int start = index * BLOCK_BYTES;
             int from = Math.max(at, start);
             int to = Math.min(at + bytes.length, start + BLOCK_BYTES);
-            byte[] former = isWithin(index, at, bytes) ? null : rows().get(name(index));
+            byte[] former = isWithin(index, at, bytes) ? null : rows.get(name(index));
             byte[] block = Arrays.copyOf(former == null ? NO_BYTES : former, Math.max(to - start, lengthOf(former)));
             System.arraycopy(bytes, from - at, block, from - start, to - from);
-            rows().put(name(index), block);
+            rows.put(name(index), block);
         }
     }
 
@@ -276,14 +276,17 @@ public final class Blocks {
         return grown;
     }
 
-    private void spread(byte[] bytes) {
-        generation = transaction.newGeneration();
+    /// Gives each block a row of its own, unless it has one.
+    void spread() {
+        byte[] bytes = whole;
+        if (bytes == null) return;
+        rows = new ElementRows(transaction, key, transaction.newGeneration());
         whole = null;
         for (int start = 0; start < length; start += BLOCK_BYTES) {
             int from = wholeAt + start;
             byte[] block = Arrays.copyOfRange(bytes, from, from + Math.min(BLOCK_BYTES, length - start));
             boolean isZeros = Arrays.equals(block, 0, block.length, ZEROS, 0, block.length);
-            if (!isZeros) rows().put(name(start / BLOCK_BYTES), block);
+            if (!isZeros) rows.put(name(start / BLOCK_BYTES), block);
         }
     }
 
@@ -298,11 +301,8 @@ public final class Blocks {
         rest.putByte(0);
         rest.putVarint((length + BLOCK_BYTES - 1) / BLOCK_BYTES);
         rest.putVarint(length);
-        transaction.put(key, Head.collection(Head.STRING, deadlineMillis, generation, rest.toByteArray()));
-    }
-
-    private ElementRows rows() {
-        return new ElementRows(transaction, key, generation);
+        transaction.put(
+                key, rows.named(Head.collection(Head.STRING, deadlineMillis, rows.generation(), rest.toByteArray())));
     }
 
     private static byte[] name(int index) {

@@ -43,8 +43,8 @@ final class CollectionHead {
         this.key = key;
         this.type = type;
         deadlineMillis = stored == null ? Head.NO_DEADLINE : stored.deadlineMillis();
-        savedGeneration = stored == null ? Head.NO_GENERATION : stored.generation();
-        rows = new ElementRows(transaction, key, savedGeneration);
+        rows = ElementRows.of(transaction, key, stored);
+        savedGeneration = rows.generation();
     }
 
     /// Reads the traits and the extent.
@@ -52,7 +52,7 @@ final class CollectionHead {
     /// @return the part of the head behind them
     ByteSource read(Head stored) {
         var source = new ByteSource(stored.row());
-        source.skip(stored.valueOffset() + (stored.hasTimes() ? 2 : 1) * Long.BYTES);
+        source.skip(stored.restOffset());
         traits = source.getByte();
         count = source.getVarint();
         bytes = source.getVarint();
@@ -157,19 +157,20 @@ final class CollectionHead {
 
     /// The head with a rest that [#write] has begun.
     Head with(ByteSink rest) {
-        return Head.collection(type, deadlineMillis, rows.generation(), rest.toByteArray());
+        return rows.named(Head.collection(type, deadlineMillis, rows.generation(), rest.toByteArray()));
     }
 
     /// As [#with(ByteSink)], for a hash with deadlines of fields.
     ///
     /// @param fieldDeadlineMillis the first of them, or [Head#NO_DEADLINE]
     Head with(ByteSink rest, long fieldDeadlineMillis) {
-        return Head.hashWithTimes(deadlineMillis, rows.generation(), fieldDeadlineMillis, rest.toByteArray());
+        return rows.named(
+                Head.hashWithTimes(deadlineMillis, rows.generation(), fieldDeadlineMillis, rest.toByteArray()));
     }
 
     /// As [#with(ByteSink)], for a list whose [Positions] have gaps.
     Head withGaps(ByteSink rest) {
-        return Head.listWithGaps(deadlineMillis, rows.generation(), rest.toByteArray());
+        return rows.named(Head.listWithGaps(deadlineMillis, rows.generation(), rest.toByteArray()));
     }
 
     /// Writes the head if anything has changed since the last call; deletes the key if no elements are left.

@@ -18,12 +18,12 @@ public record Copying(Key from, Head head, Key to, long generation, byte[] next)
     public Progress next(Transaction transaction, int countMax) {
         if (head.generation() == Head.NO_GENERATION) return new Progress(head, null);
         long into = generation == Head.NO_GENERATION ? transaction.newGeneration() : generation;
-        var source = new ElementRows(transaction, from, head.generation());
+        var source = ElementRows.of(transaction, from, head);
         var target = new ElementRows(transaction, to, into);
         int wanted = Extent.of(head).portion(countMax);
         List<Element> found = source.range(next, NO_BYTES, wanted);
         for (Element element : found) target.put(element.key(), element.value());
-        Head made = head.withGeneration(into);
+        Head made = under(into);
         if (found.size() < wanted) return new Progress(made, null);
         byte[] behind = ElementRows.behind(found.getLast().key());
         return new Progress(made, new Copying(from, head, to, into, behind));
@@ -31,6 +31,10 @@ public record Copying(Key from, Head head, Key to, long generation, byte[] next)
 
     @Override
     public Head resultLike(Head made) {
-        return head.withGeneration(made.generation());
+        return under(made.generation());
+    }
+
+    private Head under(long copy) {
+        return head.withHome(Head.NO_HOME).withGeneration(copy);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.core.collection;
 
+import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;
@@ -13,12 +14,26 @@ import org.jspecify.annotations.Nullable;
 
 /// The rows of one generation, as a transaction sees and changes them.
 ///
-/// @param generation [io.quorate.core.store.Head#NO_GENERATION] for a collection without rows
+/// @param generation [Head#NO_GENERATION] for a collection without rows
 record ElementRows(Transaction transaction, Key key, long generation) {
     private static final byte[] NO_BYTES = new byte[0];
 
     /// Memory of a cached element beside its name and value, roughly.
     private static final int CACHED_ROW_BYTES = 36;
+
+    /// The rows of a key's value.
+    ///
+    /// @param stored null if the key does not exist
+    static ElementRows of(Transaction transaction, Key key, @Nullable Head stored) {
+        return stored == null
+                ? new ElementRows(transaction, key, Head.NO_GENERATION)
+                : new ElementRows(transaction, key.holding(stored), stored.generation());
+    }
+
+    /// A head with this generation, which then also names the slot of these rows.
+    Head named(Head head) {
+        return key.valueFor(key, head);
+    }
 
     /// The value of an element; null if there is no such element.
     byte @Nullable [] get(byte[] element) {

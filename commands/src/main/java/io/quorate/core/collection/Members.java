@@ -96,7 +96,7 @@ public final class Members {
     /// The head row of a small collection from its count on, without a copy. Positions are those of [Head#row()].
     public static ByteSource inHead(Head stored) {
         var source = new ByteSource(stored.row());
-        source.skip(stored.valueOffset() + (stored.hasTimes() ? 2 : 1) * Long.BYTES + 1);
+        source.skip(stored.restOffset() + 1);
         return source;
     }
 
@@ -536,7 +536,7 @@ public final class Members {
     /// @param head with a generation
     public static RowKey row(Key key, Head head, byte[] name) {
         byte[] element = Places.element(NO_BYTES, name);
-        return key.element(head.generation(), head.hasTimes() ? FieldTimes.ahead(element) : element);
+        return key.holding(head).element(head.generation(), head.hasTimes() ? FieldTimes.ahead(element) : element);
     }
 
     private ElementRows rows() {

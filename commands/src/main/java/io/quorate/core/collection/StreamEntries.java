@@ -80,7 +80,9 @@ public final class StreamEntries {
         this.key = key;
         deadlineMillis = stored == null ? Head.NO_DEADLINE : stored.deadlineMillis();
         isChanged = stored == null;
-        rows = new ElementRows(transaction, key, stored == null ? transaction.newGeneration() : stored.generation());
+        rows = stored == null
+                ? new ElementRows(transaction, key, transaction.newGeneration())
+                : ElementRows.of(transaction, key, stored);
         if (stored == null) return;
         var source = new ByteSource(stored.rest());
         source.getByte();
@@ -591,7 +593,7 @@ public final class StreamEntries {
         rest.putVarint(groupCount);
         rest.putVarint(groupNumber);
         tail.encode(rest);
-        return Head.collection(Head.STREAM, deadlineMillis, rows.generation(), rest.toByteArray());
+        return rows.named(Head.collection(Head.STREAM, deadlineMillis, rows.generation(), rest.toByteArray()));
     }
 
     /// The first id of a stored stream: the entries in front of it are buried.

@@ -54,7 +54,8 @@ public final class Prebuilt {
             if (head == null) continue;
             add(digest, head.generation(), head.type() == Head.STRING ? head.value() : head.rest());
             if (head.generation() == Head.NO_GENERATION) continue;
-            transaction.forEachChange(key.buried(head.generation()), change -> {
+            add(digest, 0, key.buried(head).bytes());
+            transaction.forEachChange(key.buried(head), change -> {
                 add(digest, 0, change.key().bytes());
                 add(digest, change instanceof WriteSet.Change.Put ? 1 : 0, change.newValue());
             });

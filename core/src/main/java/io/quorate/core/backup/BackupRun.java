@@ -407,13 +407,13 @@ final class BackupRun {
         part.hasBegun = true;
         List<WriteSet.Change> changes = new ArrayList<>(erasing);
         erasing = List.of();
-        boolean isAlone = sections.get(current).parts().size() == 1;
-        if (homes == null) homes = new TableHomes(sections.get(current));
+        Section section = sections.get(current);
+        if (homes == null) homes = new TableHomes(section);
         for (WriteSet.Change.Put row :
-                joined.take(part.area.partition(), RowPieces.rows(piece.chunk()), strays, isAlone)) {
+                joined.take(part.area.partition(), RowPieces.rows(piece.chunk()), strays, section)) {
             if (KeptRows.isKept(row.key())) part.keptTime = part.viewTime;
             changes.add(row);
-            if (row.key().kind() != RowKey.HEAD_SPACE || isAlone) continue;
+            if (row.key().kind() != RowKey.HEAD_SPACE || section.hasOnePart()) continue;
             if (map.filter(SlotMap::isRelocating).isEmpty() && !homes.add(part, row.key())) {
                 reopen();
                 return;

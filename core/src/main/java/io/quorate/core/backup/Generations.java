@@ -8,12 +8,15 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// Separates the elements of collections that come from several partitions with the same slots.
 ///
 /// A generation is a time that its partition has handed out only once, but another partition may have handed out the
 /// same time. A generation that an earlier partition has used is therefore replaced by a new time, higher than all
 /// others.
+///
+/// The rows of a section must lie in its slots. So a renamed collection comes to the slot of its key, under a new time.
 final class Generations {
     /// Generations of the previous partitions, about sixty bytes each.
     private final SortedSet<Long> taken = new TreeSet<>();
@@ -21,6 +24,9 @@ final class Generations {
     private final SortedSet<Long> own = new TreeSet<>();
 
     private final SortedMap<Long, Long> renamed = new TreeMap<>();
+    /// The collections of the current partition that have a [Head#home()]: for each first row, the new one.
+    private final SortedMap<RowKey, RowKey> returned = new TreeMap<>();
+
     private long latestTime;
 
     /// Records a time: new generations will be higher.
@@ -39,6 +45,7 @@ final class Generations {
         taken.addAll(renamed.values());
         own.clear();
         renamed.clear();
+        returned.clear();
     }
 
     /// Begins the rows of other slots.
@@ -46,6 +53,28 @@ final class Generations {
         taken.clear();
         own.clear();
         renamed.clear();
+        returned.clear();
+    }
+
+    /// A row in the slot of its key. To be asked for each row of a partition with leaders, in order.
+    ///
+    /// @return null for a row of a deleted collection that lies outside the section
+    WriteSet.Change.@Nullable Put inSection(WriteSet.Change.Put row, Section section) {
+        RowKey key = row.key();
+        if (key.kind() == RowKey.HEAD_SPACE) return returned(row);
+        if (key.kind() != RowKey.ELEMENT_SPACE && key.kind() != RowKey.BURIED_SPACE) return row;
+        RowKey first = returned.isEmpty() ? null : returned.get(Key.generationRow(key));
+        if (first != null) return new WriteSet.Change.Put(Key.inGenerationOf(key, first), row.value());
+        return section.has(Key.slotOfHead(key)) ? row : null;
+    }
+
+    private WriteSet.Change.Put returned(WriteSet.Change.Put row) {
+        Head head = Head.decode(row.value());
+        if (head.home() == Head.NO_HOME) return row;
+        Key key = Key.ofHead(row.key());
+        Head now = head.withHome(Head.NO_HOME).withGeneration(++latestTime);
+        returned.put(Key.generationRow(key.buried(head)), Key.generationRow(key.buried(now)));
+        return new WriteSet.Change.Put(row.key(), now.row());
     }
 
     /// A row with its final generation.

@@ -29,9 +29,9 @@ final class JoinedRows {
 
     /// Takes the next rows of a partition.
     ///
-    /// @param isAlone whether no other partition has the same slots
+    /// @param section has the partition
     /// @return those that a single node has, in the form that it has them
-    List<WriteSet.Change.Put> take(int partition, List<WriteSet.Change.Put> rows, Strays strays, boolean isAlone) {
+    List<WriteSet.Change.Put> take(int partition, List<WriteSet.Change.Put> rows, Strays strays, Section section) {
         List<WriteSet.Change.Put> taken = new ArrayList<>(rows.size());
         long keyCount = counts.keys();
         long expiringCount = counts.expiring();
@@ -40,9 +40,11 @@ final class JoinedRows {
             if (row.key().equals(DatabaseCounts.ROW)) continue; // it counts the keys of one partition
             if (TransactionRows.isOne(row.key()) || FeedRows.isOne(row.key()) || strays.has(row)) continue;
             if (isExpiredToken(row)) continue;
-            if (row.key().kind() == RowKey.ORDER_SPACE
-                    && !PartitionId.of(partition).isLeaderless()) continue; // a restore makes it anew
-            taken.add(isAlone ? row : generations.of(row));
+            boolean isLeaderless = PartitionId.of(partition).isLeaderless();
+            if (row.key().kind() == RowKey.ORDER_SPACE && !isLeaderless) continue; // a restore makes it anew
+            WriteSet.Change.Put placed = isLeaderless ? row : generations.inSection(row, section);
+            if (placed == null) continue;
+            taken.add(section.hasOnePart() ? placed : generations.of(placed));
             if (row.key().kind() != RowKey.HEAD_SPACE) continue;
             Head head = Head.decode(row.value());
             keyCount++;

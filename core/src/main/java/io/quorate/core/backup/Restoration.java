@@ -84,12 +84,12 @@ public record Restoration<X extends Exception>(Inventory inventory, Source<X> so
                 Inventory.Copy copy = copies.get(partition);
                 if (copy == null) continue;
                 var strays = new Strays(Optional.of(map), partition);
-                boolean isAlone = section.parts().size() == 1;
+
                 read(
                         copy,
                         rows -> apply(
                                 Partitions.ONLY,
-                                joined.batch(List.copyOf(joined.take(partition, rows, strays, isAlone)))));
+                                joined.batch(List.copyOf(joined.take(partition, rows, strays, section)))));
                 joined.generations.nextPartition();
             }
             joined.generations.nextSlots();

@@ -92,6 +92,15 @@ final class Section {
         return parts;
     }
 
+    /// True if no other partition has slots of the section.
+    boolean hasOnePart() {
+        return parts.size() == 1;
+    }
+
+    boolean has(int slot) {
+        return firstSlot <= slot && slot < firstSlot + slotCount;
+    }
+
     /// Deletes all rows of the section but the [KeptRows].
     List<WriteSet.Change> erasing() {
         int group = firstSlot / SLOTS_MIN;

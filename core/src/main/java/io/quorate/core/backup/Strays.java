@@ -32,10 +32,9 @@ final class Strays {
         }
         byte[] bytes = Key.bytesOfAny(key);
         if (bytes == null || map.get().owns(partition, bytes)) return false;
-        long generation =
-                key.kind() == RowKey.HEAD_SPACE ? Head.decode(row.value()).generation() : Head.NO_GENERATION;
-        if (generation != Head.NO_GENERATION)
-            generations.add(Key.generationRow(Key.ofHead(key).buried(generation)));
+        Head head = key.kind() == RowKey.HEAD_SPACE ? Head.decode(row.value()) : null;
+        if (head != null && head.generation() != Head.NO_GENERATION)
+            generations.add(Key.generationRow(Key.ofHead(key).buried(head)));
         return true;
     }
 }

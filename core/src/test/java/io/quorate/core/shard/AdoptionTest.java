@@ -139,6 +139,21 @@ class AdoptionTest {
     }
 
     @Test
+    void theElementsOfARenamedCollectionComeToThePartitionOfItsKey() {
+        Node alone = Node.serving();
+        for (int i = 0; i < 200; i++) alone.given("HSET a f" + i + " renamed");
+        alone.given("RENAME a b");
+        HandStore store = settled(alone.afterKill());
+        List<OrderedStore.Outcome> outcomes = new ArrayList<>();
+        Adoption.divide(store, formed(PARTITIONING), outcomes::add);
+        carryOut(store, outcomes);
+        int former = PARTITIONING.partitionOf(Key.of(new byte[] {'a'}).slot());
+        int number = PARTITIONING.partitionOf(Key.of(new byte[] {'b'}).slot());
+        assertThat(elementsIn(store, new PartitionId(1, number))).hasSize(200).containsOnly("renamed");
+        assertThat(elementsIn(store, new PartitionId(1, former))).isEmpty();
+    }
+
+    @Test
     void eachPartitionCountsTheKeysOfItsDatabases() {
         Node alone = Node.serving();
         for (int i = 0; i < KEYS; i++) alone.given("SET k" + i + " 0", "SELECT 3", "SET k" + i + " 3 EX 1000");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /// Backups of the whole cluster, made by node 2. It asks node 3 for rows first, then node 1.
 class BackupStoryTest {
-    private final ShardCluster cluster = new ShardCluster(Rules.ALL).lead(1, 1);
+    private ShardCluster cluster = new ShardCluster(Rules.ALL).lead(1, 1);
     private final HandStore backup = new HandStore();
     private final List<OrderedStore.Outcome> outcomes = new ArrayList<>();
 
@@ -96,6 +96,22 @@ class BackupStoryTest {
                 .extracting(listed -> listed.table().name())
                 .containsExactly("default", "fast");
         assertThat(ask(node, "SET a new")).isEqualTo("OK");
+    }
+
+    @Test
+    void aRenamedCollectionIsInIt() {
+        cluster = new ShardCluster(Rules.ALL, _ -> SpanningMap.with()).lead(1, 1);
+        var many = new StringBuilder("HSET b");
+        for (int i = 0; i < 200; i++) many.append(" f").append(i).append(" v").append(i);
+        ClusterNode.Session client = at(1).say(many.toString(), "RENAME b f"); // both in the first partition
+        cluster.rest();
+        assertThat(client.heard()).containsExactly("200", "OK");
+        begin();
+        mark(1);
+        write();
+        Node node = restored();
+        assertThat(ask(node, "HGET f f177")).isEqualTo("v177");
+        assertThat(ask(node, "HKEYS f").split(",")).hasSize(200);
     }
 
     @Test

@@ -76,6 +76,20 @@ class BurialTest {
     }
 
     @Test
+    void aCollectionInAnotherSlotThanItsKeyGoesWithThatKey() {
+        node.given(large("SADD a"), large("SADD b"), "RENAME a c", "RENAME b d", "SADD c new");
+        node.rest();
+        assertThat(rowCount(node)).isEqualTo(2 * ELEMENTS + 1);
+        node.given("RENAME d c");
+        node.rest();
+        assertThat(rowCount(node)).isEqualTo(ELEMENTS);
+        Node restarted = node.afterPowerCut().start();
+        restarted.given("DEL c");
+        restarted.rest();
+        assertThat(rowCount(restarted)).isZero();
+    }
+
+    @Test
     void whatWasBuriedBeforeACrashGoesAfterIt() {
         node.given(large("RPUSH list"), "DEL list");
         Node restarted = node.afterPowerCut().start();

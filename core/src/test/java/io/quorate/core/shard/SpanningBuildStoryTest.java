@@ -490,9 +490,9 @@ class SpanningBuildStoryTest {
     @Test
     void aTransactionWithinOnePartitionBuildsInPiecesToo() {
         ask(1, "RPUSH d " + many(16_000, i -> "m" + i));
-        ClusterNode.Session session = begin("WATCH d", "MULTI", "RENAME d a", "RPOP a", "LLEN a", "EXEC");
+        ClusterNode.Session session = begin("WATCH d", "MULTI", "COPY d a", "RPOP a", "LLEN a", "EXEC");
         cluster.rest();
 
-        assertThat(session.lastHeard()).isEqualTo("[OK, m15999, 15999]");
+        assertThat(session.lastHeard()).isEqualTo("[1, m15999, 15999]");
     }
 }

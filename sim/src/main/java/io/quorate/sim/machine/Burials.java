@@ -53,10 +53,10 @@ final class Burials {
     /// The row that would name a key's generation once it is deleted; empty if the key has none.
     private static Optional<RowKey> generationOf(NavigableMap<RowKey, byte[]> rows, RowKey head) {
         byte[] row = rows.get(head);
-        long generation = row == null ? Head.NO_GENERATION : Head.decode(row).generation();
-        return generation == Head.NO_GENERATION
-                ? Optional.empty()
-                : Optional.of(Key.ofHead(head).buried(generation));
+        return Optional.ofNullable(row)
+                .map(Head::decode)
+                .filter(value -> value.generation() != Head.NO_GENERATION)
+                .map(Key.ofHead(head)::buried);
     }
 
     private boolean isBeingSwept(NavigableMap<RowKey, byte[]> rows, RowKey head) {

@@ -22,8 +22,9 @@ public final class Leftovers {
     public static List<RowKey> of(NavigableMap<RowKey, byte[]> rows) {
         Set<RowKey> held = new TreeSet<>();
         rows(rows, RowKey.HEAD_SPACE).forEach((key, row) -> {
-            long generation = Head.decode(row).generation();
-            if (generation != Head.NO_GENERATION) held.add(Key.ofHead(key).element(generation, new byte[0]));
+            Head head = Head.decode(row);
+            if (head.generation() != Head.NO_GENERATION)
+                held.add(Key.generationRow(Key.ofHead(key).buried(head)));
         });
         Stream<RowKey> elements = rows(rows, RowKey.ELEMENT_SPACE).keySet().stream()
                 .filter(row -> !held.contains(new RowKey(Arrays.copyOf(row.bytes(), Key.ELEMENT_PREFIX))));

@@ -247,7 +247,7 @@ public final class Building implements Continuation {
                 if (one != null || other != null) return false;
             } else if (one.type() != other.type()
                     || one.deadlineMillis() != other.deadlineMillis()
-                    || one.generation() != other.generation()
+                    || !one.hasRowsOf(other)
                     || one.valueLength() != other.valueLength()) {
                 return false;
             }
@@ -285,7 +285,7 @@ public final class Building implements Continuation {
             Head head = before.get(i);
             if (first == null
                     ? row.equals(key.head())
-                    : head != null && first.equals(key.element(head.generation(), NO_BYTES))) return true;
+                    : head != null && first.equals(Key.generationRow(key.buried(head)))) return true;
         }
         return false;
     }

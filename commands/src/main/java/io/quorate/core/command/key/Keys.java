@@ -144,7 +144,7 @@ public final class Keys {
                 .announces(TransferEvents.RENAME)
                 .needsLeader(Reason.SEVERAL)
                 .syntax("key newkey")
-                .complexity("O(1); O(N) where N is the number of elements if the keys have different slots")
+                .complexity("O(1); O(N) where N is the number of elements if the keys are in different partitions")
                 .examples("%key %key");
     }
 
@@ -174,11 +174,10 @@ public final class Keys {
                 if (made != null) last.put(destination, made);
                 return overwrites ? Reply.OK : Reply.ONE;
             };
-            // A collection's elements stay in place if both keys have the same slot and partition, unless an event
-            // needs them. Otherwise they are copied.
+            // A collection's elements stay in place within a partition, unless an event needs them.
             if (transaction.sharesRows(source, destination)
                     && !Building.fitsEvent(transaction, limits, List.of(source), destination))
-                return end.put(transaction, head);
+                return end.put(transaction, source.holding(head).valueFor(destination, head));
             return copy(execution, limits, types, this, head, destination, end);
         }
     }

@@ -1,6 +1,7 @@
 package io.quorate.core.command.string;
 
 import io.quorate.core.collection.Blocks;
+import io.quorate.core.collection.Overwriting;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Execution;
 import io.quorate.core.command.Refusal;
@@ -22,9 +23,6 @@ enum BitOperation {
     /// In both.
     ANDOR;
 
-    /// Bytes that are combined at a time. They stay in the processor's first cache.
-    private static final int PIECE_BYTES = 8 << 10;
-
     /// @throws Refusal if there is no such operation, or it takes another number of values
     static BitOperation of(byte[] word, int valueCount) {
         for (BitOperation each : values()) {
@@ -39,13 +37,12 @@ enum BitOperation {
         throw new Refusal(Errors.SYNTAX);
     }
 
-    /// Writes the result into an array from an index to its end. Shorter values end with zeros.
-    void apply(List<Blocks> values, byte[] into, int at) {
-        int length = into.length - at;
-        byte[] first = new byte[Math.min(length, PIECE_BYTES)];
-        byte[] value = new byte[first.length];
-        byte[] others = new byte[compareTo(ONE) >= 0 ? first.length : 0]; // for ONE, the bits that several values have
-        for (int from = 0; from < length; from += first.length) {
+    /// The result for some [resident][Blocks#resident] values. Shorter values end with zeros.
+    Overwriting.Pieces on(List<Blocks> values, int pieceBytes) {
+        byte[] first = new byte[pieceBytes];
+        byte[] value = new byte[pieceBytes];
+        byte[] others = new byte[compareTo(ONE) >= 0 ? pieceBytes : 0]; // for ONE, the bits that several values have
+        return from -> {
             values.getFirst().copy(from, first);
             Arrays.fill(others, (byte) 0);
             for (Blocks each : values.subList(1, values.size())) {
@@ -64,8 +61,8 @@ enum BitOperation {
                 case DIFF1 -> and(invert(first), others);
                 case ANDOR -> and(first, others);
             }
-            System.arraycopy(first, 0, into, at + from, Math.min(first.length, length - from));
-        }
+            return first;
+        };
     }
 
     /// Each loop has a single operation, so that the compiler turns it into vector instructions.

@@ -11,6 +11,7 @@ import static io.quorate.core.command.KeyRange.Use.RW;
 import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
 import io.quorate.core.collection.Blocks;
+import io.quorate.core.collection.Overwriting;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Events;
@@ -262,8 +263,8 @@ public final class Bits {
         if (length == 0) {
             execution.transaction().remove(execution.key(2));
         } else {
-            Head result = Head.string(length, Head.NO_DEADLINE, (row, at) -> operation.apply(values, row, at));
-            execution.transaction().put(execution.key(2), result);
+            Overwriting.Pieces result = operation.on(values, Math.min(length, Overwriting.PIECE_BYTES));
+            Overwriting.set(execution.transaction(), execution.key(2), length, result);
         }
         return Reply.integer(length);
     }

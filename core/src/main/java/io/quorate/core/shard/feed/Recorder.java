@@ -143,9 +143,9 @@ final class Recorder implements FeedNotes.Recorder {
             return Event.of(Event.Kind.PUT, key, head, value, Contents.deadlinesInHead(head), head.valueLength());
         }
 
-        RowKey buried = key.buried(head.generation());
+        RowKey buried = key.buried(head);
         boolean isWhole = transaction.isOfOwnGeneration(Key.generationRow(buried));
-        boolean isPatch = former != null && former.generation() == head.generation();
+        boolean isPatch = former != null && former.hasRowsOf(head);
         List<Contents.Row> rows = new ArrayList<>();
         transaction.forEachChange(buried, change -> {
             byte[] row = change.key().bytes();

@@ -229,15 +229,18 @@ final class SpanCopy {
         return next == null || database >= RowKey.DATABASES_MAX || head.compareTo(next) < 0;
     }
 
-    private static long generationOf(WriteSet.Change.OfRow head) {
-        return head instanceof WriteSet.Change.Put put
-                ? Head.decode(put.value()).generation()
-                : Head.NO_GENERATION;
+    /// Null unless a change gives its key a value with rows of its own.
+    private static @Nullable Head withRows(WriteSet.Change.OfRow change) {
+        Head head = change instanceof WriteSet.Change.Put put ? Head.decode(put.value()) : null;
+        return head == null || head.generation() == Head.NO_GENERATION ? null : head;
     }
 
     private void forgetReplaced(WriteSet.Change.OfRow head) {
         Copied former = byHead.get(head.key());
-        if (former == null || former.generation == generationOf(head)) return;
+        if (former == null) return;
+        Head value = withRows(head);
+        if (value != null
+                && Key.generationRow(Key.ofHead(head.key()).buried(value)).equals(former.first())) return;
         byHead.remove(head.key());
         byFirstRow.remove(former.first());
         unread.remove(former);
@@ -260,17 +263,17 @@ final class SpanCopy {
     // ---- The queue ----
 
     private void addHead(WriteSet.Change.OfRow head, boolean isNew) {
-        long generation = generationOf(head);
-        if (generation == Head.NO_GENERATION) {
+        Head value = withRows(head);
+        if (value == null) {
             add(head, isNew);
             return;
         }
         Copied collection = byHead.computeIfAbsent(head.key(), row -> {
-            var found = new Copied(++collectionCount, Key.ofHead(row), generation);
+            var found = new Copied(++collectionCount, Key.ofHead(row).holding(value), value.generation());
             byFirstRow.put(found.first(), found);
             if (isNew) {
                 unread.add(found);
-            } else if (generation > coveredTime) {
+            } else if (value.generation() > coveredTime) {
                 found.next = null; // the record that creates it has all its rows
             } else {
                 brought.add(found);

@@ -66,9 +66,9 @@ final class BuildSteps {
         List<RowKey> elements = new ArrayList<>();
         for (Page.Row row : HeldReads.rows(transaction, needs)) {
             if (row == null) continue;
-            long generation = Head.decode(row.value(), row.length()).generation();
-            if (generation != Head.NO_GENERATION)
-                elements.add(Key.generationRow(Key.ofHead(row.key()).buried(generation)));
+            Head head = Head.decode(row.value(), row.length());
+            if (head.generation() != Head.NO_GENERATION)
+                elements.add(Key.generationRow(Key.ofHead(row.key()).buried(head)));
         }
         Partitions partitions = leader.shard.partitions();
         int number = leader.partition.number();

@@ -155,9 +155,9 @@ public final class Adoption {
         private final SlotMap map;
         private final List<String> names;
         private final Table defaultTable;
-        /// Partitions of the collections outside the partitions of `default`, by generation. Elements come
-        /// after all heads, and do not name their table.
-        private final SortedMap<Long, Integer> elsewhere = new TreeMap<>();
+        /// Partitions of the collections that are outside those of `default` or have a [Head#home()], by their first
+        /// rows. Elements come after the heads of their database, and do not name their key.
+        private final SortedMap<RowKey, Integer> elsewhere = new TreeMap<>();
 
         Dealing(Metadata first) {
             map = new TableMap(() -> first);
@@ -186,8 +186,10 @@ public final class Adoption {
             part.keyCount++;
             if (head.expires()) part.expiringCount++;
             part.others = part.others.plus(row.key().database(), null, head);
-            boolean isElsewhere = head.generation() != Head.NO_GENERATION && !map.isOfDefault(partition);
-            if (isElsewhere) elsewhere.put(head.generation(), partition);
+            boolean isElsewhere = head.generation() != Head.NO_GENERATION
+                    && (!map.isOfDefault(partition) || head.home() != Head.NO_HOME);
+            if (isElsewhere)
+                elsewhere.put(Key.generationRow(Key.ofHead(row.key()).buried(head)), partition);
         }
 
         private void takeKept(Page.Row row) {
@@ -229,7 +231,7 @@ public final class Adoption {
                 case RowKey.HEAD_SPACE -> partitionOf(Key.ofHead(row.key()));
                 case RowKey.DEADLINE_SPACE -> partitionOf(Key.ofDeadline(row.key()));
                 default -> {
-                    Integer known = elsewhere.get(Key.generationOf(row.key()));
+                    Integer known = elsewhere.get(Key.generationRow(row.key()));
                     yield known == null ? map.partitionOf(defaultTable, Key.slotOfHead(row.key())) : known;
                 }
             };
