@@ -545,10 +545,10 @@ abstract sealed class RowTransaction permits Transaction {
 
     /// True if so many more bytes leave half of the limit for reads, and of that for writes. Work that a command could
     /// do without must not bring it above a limit.
-    public final boolean hasRoomFor(long bytes) {
-        long writtenBytes = writes == null ? 0 : writes.bytes();
-        return readBytes + bytes <= readBytesMax() / 2
-                && writtenBytes + bytes <= rows.memory().writeBytesMax() / 2;
+    public final boolean hasRoomFor(long moreReadBytes, long moreWrittenBytes) {
+        long writtenBytes = (writes == null ? 0 : writes.bytes()) + moreWrittenBytes;
+        return readBytes + moreReadBytes <= readBytesMax() / 2
+                && writtenBytes <= rows.memory().writeBytesMax() / 2;
     }
 
     /// Bytes that count towards the limit for reads so far.

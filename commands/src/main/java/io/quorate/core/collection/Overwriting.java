@@ -33,8 +33,10 @@ public final class Overwriting {
     /// Sets a key, which has no deadline afterwards.
     ///
     /// @param length at least 1
-    public static void set(Transaction transaction, Key key, int length, Pieces pieces) {
-        Blocks former = comparable(transaction, key, length);
+    /// @param sourceBytes most that all pieces together count as read. They may be asked for twice
+    public static void set(Transaction transaction, Key key, int length, Pieces pieces, long sourceBytes) {
+        boolean hasRoom = transaction.hasRoomFor(sourceBytes + 2L * length, 2L * length);
+        Blocks former = hasRoom ? comparable(transaction, key, length) : null;
         List<Block> changed = former == null ? null : changes(former.resident(), pieces);
         if (former != null && changed != null) {
             former.spread();
@@ -54,8 +56,7 @@ public final class Overwriting {
         if (length <= Blocks.COMPACT_BYTES_MAX
                 || length > COMPARED_BYTES_MAX
                 || transaction.spansPartitions()
-                || transaction.hasFeed(key)
-                || !transaction.hasRoomFor(2L * length)) return null;
+                || transaction.hasFeed(key)) return null;
         Head prefix = transaction.headPrefix(key);
         if (prefix == null || prefix.type() != Head.STRING) return null;
         if (prefix.generation() == Head.NO_GENERATION && prefix.valueLength() != length) return null;

@@ -5,8 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.command.CommandRunner;
 import io.quorate.core.command.Reply;
+import io.quorate.core.rule.Rules;
+import io.quorate.core.store.CacheBlocks;
+import io.quorate.core.store.Fetched;
+import io.quorate.core.store.HandStore;
+import io.quorate.core.store.Head;
+import io.quorate.core.store.Key;
+import io.quorate.core.store.RowMemory;
+import io.quorate.core.store.Rows;
+import io.quorate.core.store.Transaction;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -32,6 +43,29 @@ class OverwritingTest {
                 .isEqualTo(value);
         assertThat(run(runner, "TTL", "result")).isEqualTo(Reply.integer(-1));
         return logged;
+    }
+
+    @Test
+    void aComparisonDoesNotBringACommandAboveItsLimitForReads() {
+        int length = 16 * Overwriting.PIECE_BYTES;
+        int sourceCount = 7;
+        var memory = new RowMemory(1 << 20, CacheBlocks.HEAP, 1 << 20, 12L * length, 1 << 30);
+        var rows = new Rows(new HandStore(), 0, memory, Rules.ALL);
+        var transaction = new Transaction(rows, Fetched.NOTHING, 1 << 16, Rules.ALL);
+        Key key = Key.of(bytes("result"));
+        transaction.put(key, Head.string(new byte[length]));
+
+        Overwriting.Pieces differingAtTheEnd = from -> {
+            transaction.countRead((long) sourceCount * Overwriting.PIECE_BYTES);
+            byte[] piece = new byte[Overwriting.PIECE_BYTES];
+            if (from >= length / 4 * 3) Arrays.fill(piece, (byte) 1);
+            return piece;
+        };
+        Overwriting.set(transaction, key, length, differingAtTheEnd, (long) sourceCount * length);
+
+        assertThat(Objects.requireNonNull(transaction.head(key)).value())
+                .startsWith(0)
+                .endsWith(1);
     }
 
     @ParameterizedTest

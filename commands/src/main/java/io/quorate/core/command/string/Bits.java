@@ -264,7 +264,8 @@ public final class Bits {
             execution.transaction().remove(execution.key(2));
         } else {
             Overwriting.Pieces result = operation.on(values, Math.min(length, Overwriting.PIECE_BYTES));
-            Overwriting.set(execution.transaction(), execution.key(2), length, result);
+            long sourceBytes = values.stream().mapToLong(Blocks::length).sum();
+            Overwriting.set(execution.transaction(), execution.key(2), length, result, sourceBytes);
         }
         return Reply.integer(length);
     }
