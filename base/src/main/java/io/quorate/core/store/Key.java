@@ -150,7 +150,7 @@ public final class Key {
         return new RowKey(row);
     }
 
-    /// This key, with the [#element] rows of one of its values. They lie in another slot if the value has been renamed.
+    /// The key that names the [#element] rows of a value. Those of a renamed value may lie in another slot.
     public Key holding(Head value) {
         int slot = value.home() == Head.NO_HOME ? slot() : value.home();
         return slot == elementSlot ? this : new Key(bytes, head, slot);
@@ -162,7 +162,7 @@ public final class Key {
         return holding(value).buried(value.generation());
     }
 
-    /// A value whose rows are those of this key, as the value of a key in the same database.
+    /// The head that a holder in the same database needs for a value whose element rows this key names.
     public Head valueFor(Key holder, Head value) {
         boolean isAway = elementSlot != holder.slot() && value.generation() != Head.NO_GENERATION;
         return value.withHome(isAway ? elementSlot : Head.NO_HOME);
@@ -210,7 +210,7 @@ public final class Key {
         return new RowKey(moved);
     }
 
-    /// As above, in the slot and the generation of another such row.
+    /// An element row or a buried one, moved to the slot and the generation of another such row.
     public static RowKey inGenerationOf(RowKey row, RowKey other) {
         byte[] moved = row.bytes().clone();
         System.arraycopy(other.bytes(), 1, moved, 1, ELEMENT_PREFIX - 1);

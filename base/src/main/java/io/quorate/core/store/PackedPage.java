@@ -39,7 +39,7 @@ sealed class PackedPage permits PackedBranch {
     private byte[] data;
     /// All keys begin with these bytes.
     private byte[] shared = NO_BYTES;
-    /// Their number, and the first eight of them. These spare most searches a read of [#shared].
+    /// The length of [#shared], and its first eight bytes. Most searches need only these.
     private int sharedLength;
 
     private long sharedWord;

@@ -33,9 +33,9 @@ final class RangeSet {
     enum Written {
         /// The [RowCache].
         OUTSIDE,
-        /// Its range. The [RowCache] may have an older version.
+        /// The cached range. The [RowCache] may have an older version.
         INSIDE,
-        /// Its range. The [RowCache] has no version.
+        /// The cached range. The [RowCache] has no version.
         ONLY_HERE
     }
 

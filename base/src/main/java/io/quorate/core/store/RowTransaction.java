@@ -30,7 +30,7 @@ abstract sealed class RowTransaction permits Transaction {
 
     private static final int PREFETCHED_MAX = 64;
 
-    /// The fewest rows that are looked up in a cached range. So many would evict others from the row cache.
+    /// The fewest rows whose lookup in a cached range skips the overlay, and counts as a use of the range.
     private static final int RANGE_LOOKUPS_MIN = 32;
 
     /// Most writes of its own by which a transaction corrects a count. Each takes a search.

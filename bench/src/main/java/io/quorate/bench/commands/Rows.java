@@ -64,7 +64,8 @@ final class Rows {
     private static void add(List<Row> rows, Command command, String example, int size) {
         boolean isRead = !command.mayWrite() && !example.matches("(ONCE|WITHRECEIPT) .*");
         if (size > Originals.SMALL && example.startsWith("BITOP ")) {
-            // It writes only what differs from its destination, so that is either new, or differs in one place.
+            // BITOP writes only what changes. So one row has new destinations, and one has a destination that is
+            // edited.
             rows.add(new Row(command, example, size, Keys.FRESH, List.of()));
             rows.add(new Row(command, example, size, Keys.SHARED, writes(rows.getLast())));
             return;

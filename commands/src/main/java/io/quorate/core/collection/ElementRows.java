@@ -30,7 +30,7 @@ record ElementRows(Transaction transaction, Key key, long generation) {
                 : new ElementRows(transaction, key.holding(stored), stored.generation());
     }
 
-    /// A head with this generation, which then also names the slot of these rows.
+    /// A head of this generation, with the [home][Head#home()] of these rows added.
     Head named(Head head) {
         return key.valueFor(key, head);
     }

@@ -144,7 +144,7 @@ public final class Keys {
                 .announces(TransferEvents.RENAME)
                 .needsLeader(Reason.SEVERAL)
                 .syntax("key newkey")
-                .complexity("O(1); O(N) where N is the number of elements if the keys are in different partitions")
+                .complexity("O(1); O(N) where N is the number of elements if they are copied, as between partitions")
                 .examples("%key %key");
     }
 
