@@ -1,9 +1,10 @@
 package io.quorate.core.store;
 
+import io.quorate.core.partition.HashSlot;
+import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.MalformedException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
@@ -17,7 +18,8 @@ import java.util.Arrays;
 /// A hash whose fields expire has a type number of its own, too, and the payload `| generation u64 | first deadline of
 /// a field u64 | rest |`. A hash keeps this form once one of its fields has had a deadline.
 ///
-/// If the highest bit of the generation is set, the rest is preceded by `| home u16 |`: see [#home()].
+/// If the highest bit of the generation is set, the rest is preceded by the [#home()]: `| 0 u1 | home u15 |`, or
+/// `| 1 u1 | home u23 |`.
 public final class Head {
     /// The type of a string.
     public static final int STRING = 1;
@@ -38,16 +40,17 @@ public final class Head {
     /// Deadline of a key that never expires.
     public static final long NO_DEADLINE = Long.MAX_VALUE;
 
-    /// Home of a value whose rows, if any, lie in the slot of its key.
+    /// Home of a value whose rows, if any, lie in the database and the slot of its key.
     public static final int NO_HOME = -1;
 
     /// Arrival of a value that was written without one.
     public static final long NO_ARRIVAL = 0;
 
     /// Most bytes in front of the content: type, deadline, arrival, generation, first deadline of a field, and home.
-    public static final int PREFIX_BYTES_MAX = 1 + 4 * Long.BYTES + Short.BYTES;
+    public static final int PREFIX_BYTES_MAX = 1 + 4 * Long.BYTES + 3;
 
     private static final long HOME_FLAG = Long.MIN_VALUE;
+    private static final int LONG_HOME_FLAG = 1 << 23;
 
     private static final int DEADLINE_FLAG = 0x80;
     private static final int ARRIVAL_FLAG = 0x40;
@@ -227,13 +230,26 @@ public final class Head {
         return form() == STRING ? NO_GENERATION : number(valueOffset()) & ~HOME_FLAG;
     }
 
-    /// The slot of these rows if that is not the key's, because `RENAME` has left them in place; else [#NO_HOME].
+    /// The place of these rows, if `RENAME` or `MOVE` has left them behind; else [#NO_HOME]. The low 14 bits are their
+    /// slot, and the others their database XOR that of the key.
     public int home() {
-        return hasHome() ? (int) number(restOffset() - Long.BYTES) & 0xffff : NO_HOME;
+        int bytes = homeBytes();
+        if (bytes == 0) return NO_HOME;
+        return (int) number(homeOffset() + bytes - Long.BYTES) & (1 << Byte.SIZE * bytes - 1) - 1;
     }
 
-    private boolean hasHome() {
-        return form() != STRING && number(valueOffset()) < 0;
+    /// True if the rows lie in another database than the key: see [Loans].
+    public boolean isBorrowed() {
+        return home() >= HashSlot.COUNT;
+    }
+
+    private int homeOffset() {
+        return valueOffset() + (hasTimes() ? 2 : 1) * Long.BYTES;
+    }
+
+    private int homeBytes() {
+        if (form() == STRING || number(valueOffset()) >= 0) return 0;
+        return (byte) number(homeOffset() + 1 - Long.BYTES) < 0 ? 3 : 2;
     }
 
     /// True if another value of the same key has the same rows beside its head, or both have none.
@@ -242,13 +258,15 @@ public final class Head {
     }
 
     /// The same value with another [#home()].
-    public Head withHome(int slot) {
-        if (slot == home()) return this;
-        int at = restOffset() - (hasHome() ? Short.BYTES : 0);
-        var changed = ByteBuffer.allocate(at + (slot == NO_HOME ? 0 : Short.BYTES) + row.length - restOffset());
-        changed.put(row, 0, at).putLong(valueOffset(), slot == NO_HOME ? generation() : generation() | HOME_FLAG);
-        if (slot != NO_HOME) changed.putShort((short) slot);
-        return decode(changed.put(rest()).array());
+    public Head withHome(int home) {
+        if (home == home()) return this;
+        var changed = new ByteSink(row.length + 3);
+        changed.putBytes(row, 0, homeOffset());
+        if (home > Short.MAX_VALUE) changed.putByte((home | LONG_HOME_FLAG) >>> Short.SIZE);
+        if (home != NO_HOME) changed.putBytes(new byte[] {(byte) (home >>> Byte.SIZE), (byte) home});
+        changed.putBytes(row, restOffset(), row.length - restOffset());
+        putLong(changed.array(), valueOffset(), home == NO_HOME ? generation() : generation() | HOME_FLAG);
+        return decode(changed.toByteArray());
     }
 
     /// True for a hash whose fields have or had deadlines.
@@ -278,13 +296,13 @@ public final class Head {
 
     /// Index in [#row()] at which the [#rest()] begins.
     public int restOffset() {
-        return valueOffset() + (hasTimes() ? 2 : 1) * Long.BYTES + (hasHome() ? Short.BYTES : 0);
+        return homeOffset() + homeBytes();
     }
 
     /// The same collection with its rows under another generation.
     public Head withGeneration(long generation) {
         byte[] moved = row.clone();
-        putLong(moved, valueOffset(), hasHome() ? generation | HOME_FLAG : generation);
+        putLong(moved, valueOffset(), homeBytes() > 0 ? generation | HOME_FLAG : generation);
         return new Head(moved, rowLength, deadlineMillis);
     }
 

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// - Row of a buried generation: `| 5 u8 | slot u16 | generation u64 |`. Of a buried range of a generation that a key
 ///   still uses: `| 5 u8 | slot u16 | generation u64 | first element | -> element behind the last`.
 ///
-/// The slot of the last two is that of the key under which the collection was made: see [Head#home()].
+/// The database and the slot of the last two are those of the key under which the collection was made: see
+/// [Head#home()].
 ///
 /// In database n, 8 n is added to the first byte: see [RowKey].
 public final class Key {
@@ -48,13 +49,13 @@ public final class Key {
 
     private final byte[] bytes;
     private final RowKey head;
-    /// The slot in the keys of element rows.
-    private final short elementSlot;
+    /// The database and the slot in the keys of element rows, as a [Head#home()] in database 0 has them.
+    private final int home;
 
-    private Key(byte[] bytes, RowKey head, int elementSlot) {
+    private Key(byte[] bytes, RowKey head, int home) {
         this.bytes = bytes;
         this.head = head;
-        this.elementSlot = (short) elementSlot;
+        this.home = home;
     }
 
     /// A key in database 0.
@@ -72,7 +73,7 @@ public final class Key {
         long place = placeOf(bytes, 0, bytes.length);
         putLong(row, 1, place);
         System.arraycopy(bytes, 0, row, HEAD_PREFIX, bytes.length);
-        return new Key(bytes, new RowKey(row), (int) (place >>> HASH_BITS));
+        return new Key(bytes, new RowKey(row), database << SLOT_BITS | (int) (place >>> HASH_BITS));
     }
 
     /// The hash code of the head row of the key that has the bytes with `from <= index < to`.
@@ -150,10 +151,11 @@ public final class Key {
         return new RowKey(row);
     }
 
-    /// The key that names the [#element] rows of a value. Those of a renamed value may lie in another slot.
+    /// The key that names the [#element] rows of a value. Those of a renamed or moved value may lie elsewhere.
     public Key holding(Head value) {
-        int slot = value.home() == Head.NO_HOME ? slot() : value.home();
-        return slot == elementSlot ? this : new Key(bytes, head, slot);
+        int named = value.home();
+        int its = (named == Head.NO_HOME ? slot() : named) ^ database() << SLOT_BITS;
+        return its == home ? this : new Key(bytes, head, its);
     }
 
     /// The row that would [bury][#buried(long)] the elements of one of this key's values, and so names them. Values in
@@ -162,10 +164,11 @@ public final class Key {
         return holding(value).buried(value.generation());
     }
 
-    /// The head that a holder in the same database needs for a value whose element rows this key names.
+    /// The head that a holder needs for a value whose element rows this key names.
     public Head valueFor(Key holder, Head value) {
-        boolean isAway = elementSlot != holder.slot() && value.generation() != Head.NO_GENERATION;
-        return value.withHome(isAway ? elementSlot : Head.NO_HOME);
+        int its = home ^ holder.database() << SLOT_BITS;
+        boolean isAway = its != holder.slot() && value.generation() != Head.NO_GENERATION;
+        return value.withHome(isAway ? its : Head.NO_HOME);
     }
 
     /// The row of an element of this key's collection.
@@ -190,9 +193,9 @@ public final class Key {
 
     private RowKey inGeneration(int kind, long generation, byte[] element) {
         byte[] row = new byte[ELEMENT_PREFIX + element.length];
-        row[0] = space(database(), kind);
-        row[1] = (byte) (elementSlot >>> Byte.SIZE);
-        row[2] = (byte) elementSlot;
+        row[0] = space(home >>> SLOT_BITS, kind);
+        row[1] = (byte) (home % HashSlot.COUNT >>> Byte.SIZE);
+        row[2] = (byte) home;
         putLong(row, 3, generation);
         System.arraycopy(element, 0, row, ELEMENT_PREFIX, element.length);
         return new RowKey(row);
@@ -210,9 +213,10 @@ public final class Key {
         return new RowKey(moved);
     }
 
-    /// An element row or a buried one, moved to the slot and the generation of another such row.
+    /// An element row or a buried one, moved to the database, the slot and the generation of another such row.
     public static RowKey inGenerationOf(RowKey row, RowKey other) {
         byte[] moved = row.bytes().clone();
+        moved[0] = space(other.database(), row.kind());
         System.arraycopy(other.bytes(), 1, moved, 1, ELEMENT_PREFIX - 1);
         return new RowKey(moved);
     }

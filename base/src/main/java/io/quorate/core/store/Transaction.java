@@ -137,8 +137,9 @@ public final class Transaction extends RowTransaction {
         return span == null ? micros : span.reading(readingCount++, micros);
     }
 
-    /// True if the elements of one key may become those of another in its database without a copy.
+    /// True if the elements of one key may become those of another without a copy.
     public boolean sharesRows(Key one, Key other) {
+        if (one.database() != other.database()) return isOfSingleNode() && isUpgraded() && !loans().isFull();
         return (one.slot() == other.slot() || isUpgraded()) && (span == null || span.isTogether(one, other));
     }
 
@@ -381,14 +382,30 @@ public final class Transaction extends RowTransaction {
         writes().putHead(key, former, head);
     }
 
-    /// Keeps the counts of the key's database.
+    /// Keeps the counts of the key's database, and the [Loans].
     private void count(Key key, @Nullable Head former, @Nullable Head head) {
+        if (former == null || head == null || !former.hasRowsOf(head)) {
+            if (former != null && former.isBorrowed()) put(loans().without(key.buried(former)));
+            if (head != null && head.isBorrowed()) put(loans().with(key, head));
+        }
         if (!DatabaseCounts.areChanged(key.database(), former, head)) return;
         put(others().plus(key.database(), former, head));
     }
 
     private void put(DatabaseCounts others) {
         putRow(DatabaseCounts.ROW, others.encode());
+    }
+
+    private boolean isOfSingleNode() {
+        return span == null && partition() == 0;
+    }
+
+    private Loans loans() {
+        return isOfSingleNode() ? row(Loans.ROW).map(Loans::new).orElse(Loans.NONE) : Loans.NONE;
+    }
+
+    private void put(Loans loans) {
+        putRow(Loans.ROW, loans.row());
     }
 
     /// The numbers of keys in the databases above 0.
@@ -534,7 +551,12 @@ public final class Transaction extends RowTransaction {
             return;
         }
         long expiring = database == 0 ? expiringCount() - others.expiringCount() : others.expiringCount(database);
-        delete(DatabaseCounts.rowsOf(database), ownKeyCount(database), expiring);
+        Loans loans = loans();
+        delete(loans.rowsOf(database), ownKeyCount(database), expiring);
+        for (RowKey buried : loans.borrowedBy(database)) {
+            putRow(buried, new byte[0]);
+            put(loans().without(buried));
+        }
         put(others.without(database));
     }
 

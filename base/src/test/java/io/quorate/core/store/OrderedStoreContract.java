@@ -76,7 +76,7 @@ public abstract class OrderedStoreContract {
     @Test
     void aPrefixScanReadsThePrefixAndTheLengthOfARow() {
         apply(1, put("a", "0123456789abcdefghijklmnopqrstuvwxyz."), put("b", "1"), put("c", ""));
-        assertThat(prefix("a")).containsExactly("0123456789abcdefghijklmnopqrstuvwxy of 37");
+        assertThat(prefix("a")).containsExactly("0123456789abcdefghijklmnopqrstuvwxyz of 37");
         assertThat(prefix("b")).containsExactly("1 of 1");
         assertThat(prefix("c")).containsExactly(" of 0");
         assertThat(prefix("d")).isEmpty();
@@ -161,7 +161,7 @@ public abstract class OrderedStoreContract {
             default -> Scan.Keep.NOTHING;
         };
         assertThat(texts(scan(new Scan(key("a"), key("z"), Scan.UNBOUNDED, byValue))))
-                .containsExactly("a=row", "b=", "d=prefix of everything there is, or w", "e=prefix");
+                .containsExactly("a=row", "b=", "d=prefix of everything there is, or wa", "e=prefix");
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.quorate.core.time.HybridTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /// Runs commands one after the other on rows in memory, at a time that the test sets: the part of a shard that
@@ -100,6 +101,11 @@ public final class CommandRunner {
     /// Most rows that a command has requested at once so far.
     public int largestScan() {
         return store.largestScan();
+    }
+
+    /// The rows that the store has applied.
+    public SortedMap<RowKey, byte[]> storedRows() {
+        return store.all();
     }
 
     /// The write set of the last command, or of the last of its pieces that wrote; empty if nothing was written.

@@ -35,6 +35,10 @@ public final class MemoryStore implements OrderedStore {
         }
     }
 
+    SortedMap<RowKey, byte[]> all() {
+        return rows;
+    }
+
     /// Most rows that were requested at once.
     int largestScan() {
         return largestScan;

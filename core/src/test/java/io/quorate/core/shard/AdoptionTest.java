@@ -24,6 +24,7 @@ import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.standalone.Adoption;
 import io.quorate.core.store.DatabaseCounts;
 import io.quorate.core.store.HandStore;
+import io.quorate.core.store.Head;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.OrderedStore;
@@ -37,6 +38,8 @@ import io.quorate.core.table.TableOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -151,6 +154,33 @@ class AdoptionTest {
         int number = PARTITIONING.partitionOf(Key.of(new byte[] {'b'}).slot());
         assertThat(elementsIn(store, new PartitionId(1, number))).hasSize(200).containsOnly("renamed");
         assertThat(elementsIn(store, new PartitionId(1, former))).isEmpty();
+    }
+
+    @Test
+    void theElementsOfAMovedCollectionComeToTheDatabaseOfItsKey() {
+        Node alone = Node.serving();
+        for (int i = 0; i < 200; i++) {
+            alone.given("HSET a f" + i + " up", "SELECT 2", "HSET c f" + i + " down");
+        }
+        alone.given("MOVE a 3", "SELECT 3", "RENAME a b", "SELECT 2", "MOVE c 0");
+        HandStore store = settled(alone.afterKill());
+
+        List<OrderedStore.Outcome> outcomes = new ArrayList<>();
+        Adoption.divide(store, formed(PARTITIONING), outcomes::add);
+        carryOut(store, outcomes);
+
+        for (Key key : List.of(Key.of(3, new byte[] {'b'}), Key.of(new byte[] {'c'}))) {
+            var rows = store.rows(new PartitionId(1, PARTITIONING.partitionOf(key.slot())).code());
+            RowKey buried = key.buried(Head.decode(Objects.requireNonNull(rows.get(key.head()))));
+            assertThat(buried.database()).isEqualTo(key.database());
+            assertThat(rows.subMap(Key.elementsOf(buried, false), Key.elementsOf(buried, true)))
+                    .hasSize(200);
+        }
+        assertThat(IntStream.range(0, PARTITIONING.count())
+                        .mapToObj(number -> store.rows(new PartitionId(1, number).code()))
+                        .flatMap(rows -> rows.keySet().stream()))
+                .filteredOn(row -> row.kind() == RowKey.ELEMENT_SPACE)
+                .hasSize(400);
     }
 
     @Test

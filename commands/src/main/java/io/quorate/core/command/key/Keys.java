@@ -96,7 +96,7 @@ public final class Keys {
                         .arity(3)
                         .flags(WRITE, FAST)
                         .keys(KeyRange.one(1, RW, ACCESS, UPDATE))
-                        .complexity("O(1); O(N) where N is the number of elements of a large collection")
+                        .complexity("O(1); O(N) where N is the number of elements if they are copied, as in a cluster")
                         .announces(TransferEvents.MOVE)
                         .needsLeader(Reason.SEVERAL)
                         .summary("Moves a key, which keeps its TTL, to another database if it does not exist"
@@ -174,11 +174,7 @@ public final class Keys {
                 if (made != null) last.put(destination, made);
                 return overwrites ? Reply.OK : Reply.ONE;
             };
-            // A collection's elements stay in place within a partition, unless an event needs them.
-            if (transaction.sharesRows(source, destination)
-                    && !Building.fitsEvent(transaction, limits, List.of(source), destination))
-                return end.put(transaction, source.holding(head).valueFor(destination, head));
-            return copy(execution, limits, types, this, head, destination, end);
+            return passOn(execution, limits, types, this, head, destination, end);
         }
     }
 
@@ -192,7 +188,7 @@ public final class Keys {
             requireOther(source, destination);
             Head head = transaction.head(source);
             if (head == null || transaction.exists(destination)) return Reply.ZERO;
-            return copy(execution, limits, types, this, head, destination, (last, made) -> {
+            return passOn(execution, limits, types, this, head, destination, (last, made) -> {
                 last.remove(source);
                 if (made != null) last.put(destination, made);
                 return Reply.ONE;
@@ -232,6 +228,23 @@ public final class Keys {
         if (source.head().equals(destination.head())) {
             throw new Refusal("ERR source and destination objects are the same");
         }
+    }
+
+    /// As [#copy], for a first key that is deleted. Its elements stay in place if they can, and no event needs them.
+    private static Reply passOn(
+            Execution execution,
+            CommandLimits limits,
+            ValueTypes types,
+            Command.Body body,
+            Head head,
+            Key destination,
+            Building.End end) {
+        Key source = execution.key(1);
+        Transaction transaction = execution.transaction();
+        if (transaction.sharesRows(source, destination)
+                && !Building.fitsEvent(transaction, limits, List.of(source), destination))
+            return end.put(transaction, source.holding(head).valueFor(destination, head));
+        return copy(execution, limits, types, body, head, destination, end);
     }
 
     /// Copies the value of a command's first key to another key.

@@ -23,6 +23,7 @@ import io.quorate.core.store.DatabaseCounts;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.KeptRows;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.Loans;
 import io.quorate.core.store.OrderIndex;
 import io.quorate.core.store.OrderedStore;
 import io.quorate.core.store.Page;
@@ -38,7 +39,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -159,6 +162,16 @@ public final class Adoption {
         /// rows. Elements come after the heads of their database, and do not name their key.
         private final SortedMap<RowKey, Integer> elsewhere = new TreeMap<>();
 
+        /// The first rows of the [Loans], which a cluster does not have. Their heads may come after them, so a second
+        /// pass
+        /// brings them to the databases of their keys.
+        private final SortedSet<RowKey> lent = new TreeSet<>();
+
+        /// The new first rows of these collections, by the former ones.
+        private final SortedMap<RowKey, RowKey> returned = new TreeMap<>();
+
+        private boolean isReturning;
+
         Dealing(Metadata first) {
             map = new TableMap(() -> first);
             names = List.copyOf(first.tables().byName().keySet());
@@ -166,7 +179,40 @@ public final class Adoption {
             for (Layout.Area area : map.partitions()) parts.put(area.partition(), new Part());
         }
 
+        /// The start of the next pass; empty if all rows are taken.
+        Optional<RowKey> nextPass() {
+            if (isReturning || lent.isEmpty()) return Optional.empty();
+            isReturning = true;
+            return Optional.of(lent.first());
+        }
+
         void take(Page.Row row) {
+            RowKey key = row.key();
+            if (key.equals(Loans.ROW))
+                for (RowKey buried : new Loans(row.value()).all()) lent.add(Key.generationRow(buried));
+            boolean isOfGeneration = key.kind() == RowKey.ELEMENT_SPACE || key.kind() == RowKey.BURIED_SPACE;
+            boolean isLent = !lent.isEmpty() && isOfGeneration && lent.contains(Key.generationRow(key));
+            if (isLent != isReturning) return;
+            if (isLent) {
+                RowKey first = Objects.requireNonNull(returned.get(Key.generationRow(key)));
+                deal(new Page.Row(Key.inGenerationOf(key, first), row.value(), row.length()));
+            } else {
+                deal(key.kind() == RowKey.HEAD_SPACE ? withOwnRows(row) : row);
+            }
+        }
+
+        /// A head that names rows in the database of its key.
+        private Page.Row withOwnRows(Page.Row row) {
+            Head head = Head.decode(row.value());
+            if (!head.isBorrowed()) return row;
+            Key key = Key.ofHead(row.key());
+            Head near = head.withHome(head.home() % HashSlot.COUNT);
+            returned.put(Key.generationRow(key.buried(head)), Key.generationRow(key.buried(near)));
+            byte[] value = key.holding(near).valueFor(key, near).row();
+            return new Page.Row(row.key(), value, value.length);
+        }
+
+        private void deal(Page.Row row) {
             if (row.key().space() == CellRow.SPACE) {
                 takeCell(row);
                 return;
@@ -261,8 +307,9 @@ public final class Adoption {
                     dealing.parts.forEach((partition, part) -> {
                         if (!part.rows.isEmpty()) batches.put(partition, part.batch(part.mark(0, 0, NO_OUTLINE)));
                     });
-                    Runnable next = page.next().isPresent()
-                            ? () -> copy(dealing, view, page.next().get())
+                    Optional<RowKey> rest = page.next().or(dealing::nextPass);
+                    Runnable next = rest.isPresent()
+                            ? () -> copy(dealing, view, rest.get())
                             : () -> {
                                 view.close();
                                 finish(dealing, view.applied());
