@@ -4,13 +4,16 @@ import io.quorate.core.store.Key;
 import io.quorate.core.store.RowReader;
 import io.quorate.core.wire.ByteSink;
 import io.quorate.core.wire.ByteSource;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// A group of consumers that share the entries of a stream: the place up to which they have read, and the entries that
@@ -39,10 +42,14 @@ public final class ConsumerGroup {
     /// Pending entries that are read together in search of the last one.
     private static final int LOOKED = 256;
 
+    /// Pending entries of a consumer that are deleted one by one in any case.
+    private static final int REMOVED_MAX = 256;
+
     private final ElementRows rows;
     private final byte[] name;
-    private final int number;
+
     private final SortedMap<byte[], Consumer> consumers = new TreeMap<>(Arrays::compareUnsigned);
+    private int number;
     private StreamId last;
     private long readCount;
     private long pendingCount;
@@ -135,13 +142,41 @@ public final class ConsumerGroup {
         return all;
     }
 
-    /// Deletes a consumer with its pending entries.
-    public void remove(Consumer consumer) {
-        for (StreamId id : idsOf(consumer, StreamId.MIN, StreamId.MAX, Long.MAX_VALUE)) remove(id, consumer);
+    /// Deletes a consumer with its pending entries. If it has most of the group's rows, the others move to a new
+    /// number.
+    ///
+    /// @param numbers gives out such a number
+    public void remove(Consumer consumer, IntSupplier numbers) {
+        long keptCount = pendingCount - consumer.pendingCount() + consumerCount;
+        if (consumer.pendingCount() > rows.transaction().rules().limit(REMOVED_MAX, 2) + keptCount) {
+            leaveBehind(consumer, (int) keptCount, numbers);
+        } else {
+            for (StreamId id : idsOf(consumer, StreamId.MIN, StreamId.MAX, Long.MAX_VALUE)) remove(id, consumer);
+        }
         consumers.remove(consumer.name());
         rows.remove(part(CONSUMER, consumer.name()));
         consumerCount--;
         isChanged = true;
+    }
+
+    /// Buries the group's rows, and writes them under a new number without the pending entries of a consumer.
+    ///
+    /// @param countMax at least the number of consumers, and of the other entries
+    private void leaveBehind(Consumer consumer, int countMax, IntSupplier numbers) {
+        byte[] behind = ElementRows.behind(ownKey(consumer.name(), StreamId.MAX));
+        List<Element> kept = rows.range(part(OF_CONSUMER, NO_BYTES), ownKey(consumer.name(), StreamId.MIN), countMax);
+        kept.addAll(rows.range(behind, part(OF_CONSUMER + 1, NO_BYTES), countMax));
+        List<byte[]> keys =
+                keysOf(kept.stream().map(own -> StreamId.atEnd(own.key())).toList());
+        byte[] @Nullable [] values = rows.getAll(keys);
+        for (int i = 0; i < values.length; i++) kept.add(new Element(keys.get(i), Objects.requireNonNull(values[i])));
+        kept.addAll(rows.range(part(CONSUMER, NO_BYTES), part(CONSUMER + 1, NO_BYTES), countMax));
+
+        buryParts();
+        number = numbers.getAsInt();
+        for (Element each : kept)
+            rows.put(ByteBuffer.wrap(each.key()).putInt(1, number).array(), each.value());
+        changePending(consumer, -consumer.pendingCount());
     }
 
     // ---- Pending entries ----
@@ -291,7 +326,11 @@ public final class ConsumerGroup {
     /// Deletes the group.
     void delete() {
         rows.remove(key(name));
-        if (consumerCount > 0) rows.bury(part(CONSUMER, NO_BYTES), part(OF_CONSUMER + 1, NO_BYTES));
+        if (consumerCount > 0) buryParts();
+    }
+
+    private void buryParts() {
+        rows.bury(part(CONSUMER, NO_BYTES), part(OF_CONSUMER + 1, NO_BYTES));
     }
 
     static byte[] key(byte[] group) {

@@ -477,9 +477,13 @@ public final class StreamEntries {
     /// @param readCount see [ConsumerGroup#readCount()]
     public ConsumerGroup addGroup(byte[] name, StreamId last, long readCount) {
         groupCount++;
-        groupNumber++;
+        return new ConsumerGroup(rows, name, newGroupNumber(), last, readCount);
+    }
+
+    /// A number that no group of this stream has had.
+    public int newGroupNumber() {
         isChanged = true;
-        return new ConsumerGroup(rows, name, (int) groupNumber, last, readCount);
+        return (int) ++groupNumber;
     }
 
     public void remove(ConsumerGroup group) {

@@ -223,12 +223,14 @@ public final class ConsumerGroups {
     }
 
     private static Reply deleteConsumer(Execution execution) {
-        ConsumerGroup group = group(execution, stream(execution));
+        StreamEntries stream = stream(execution);
+        ConsumerGroup group = group(execution, stream);
         Consumer consumer = group.consumer(execution.argument(4));
         if (consumer == null) return Reply.ZERO;
         long pendingCount = consumer.pendingCount();
-        group.remove(consumer);
+        group.remove(consumer, stream::newGroupNumber);
         group.save();
+        stream.save();
         return Reply.integer(pendingCount);
     }
 
