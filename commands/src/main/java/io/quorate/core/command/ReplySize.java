@@ -22,13 +22,14 @@ public final class ReplySize {
 
     /// The size in bytes. Elements that share their bytes count whole.
     public static long of(Reply reply) {
-        return reply instanceof Reply.Bulk value ? OVERHEAD_BYTES + (long) value.length() : ofAny(reply);
+        if (reply instanceof Reply.Bulk value) return OVERHEAD_BYTES + (long) value.length();
+        return reply instanceof Reply.Int ? OVERHEAD_BYTES : ofAny(reply);
     }
 
     private static long ofAny(Reply reply) {
         return switch (reply) {
             case Reply.Simple line -> OVERHEAD_BYTES + (long) line.text().length();
-            case Reply.Int _ -> OVERHEAD_BYTES;
+
             case Reply.Array array -> of(array.elements());
             case Reply.Pairs pairs -> of(pairs.elements());
             case Reply.Members members -> of(members.elements());

@@ -3,6 +3,7 @@ package io.quorate.core.shard;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Continuation;
 import io.quorate.core.command.Execution;
+import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.PartObserver;
 import io.quorate.core.command.Prebuilt;
 import io.quorate.core.command.Reply;
@@ -16,6 +17,7 @@ import io.quorate.core.shard.request.RowSource;
 import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.script.LongScript;
 import io.quorate.core.store.Key;
+import io.quorate.core.store.NotResidentException;
 import io.quorate.core.store.Transaction;
 import java.util.List;
 import java.util.function.Function;
@@ -24,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Makes the [Execution] of a request, and runs the request's command in it, inside its prefixes.
 final class Executions {
+    /// Most words of a request that runs before it is known that its keys are in memory.
+    private static final int UNCHECKED_ARGUMENTS_MAX = 8;
+
     private final ShardContext shard;
     private final Features features;
     private final LongScript longScript;
@@ -115,13 +120,26 @@ final class Executions {
         Command command = request.command();
         Continuation rest = request.run().restOf(request);
         if (rest != null) return command.run(execution, () -> rest.run(execution));
-        boolean hasOneKey =
-                command.keys().size() == 1 && command.keys().getFirst().isOneKey();
-        List<Key> keys = hasOneKey ? List.of() : request.invocation().keys();
-        if (keys.size() > 1) { // the command itself asks for a single key
-            if (command.readsValues()) execution.transaction().require(keys);
-            else execution.transaction().requirePrefixes(keys);
+        // Most requests find their few keys in memory, and would only look them up twice.
+        boolean isShort = request.arguments().length <= UNCHECKED_ARGUMENTS_MAX
+                && !command.isScripting()
+                && request.source() == null;
+        if (!isShort) requireKeys(request, execution.transaction());
+        try {
+            return execution.run(command);
+        } catch (NotResidentException missing) {
+            if (isShort) requireKeys(request, execution.transaction());
+            throw missing;
         }
-        return execution.run(command);
+    }
+
+    /// Has the heads of all keys fetched together. The command itself asks for a single key.
+    private static void requireKeys(Request request, Transaction transaction) {
+        List<KeyRange> ranges = request.command().keys();
+        if (ranges.size() == 1 && ranges.getFirst().isOneKey()) return;
+        List<Key> keys = request.invocation().keys();
+        if (keys.size() <= 1) return;
+        if (request.command().readsValues()) transaction.require(keys);
+        else transaction.requirePrefixes(keys);
     }
 }

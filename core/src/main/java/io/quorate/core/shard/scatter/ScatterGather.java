@@ -146,7 +146,7 @@ public final class ScatterGather {
     /// @throws Refusal if the request is malformed
     public Verdict plan(Request request) {
         Command command = request.command();
-        if (command.apart().isEmpty() || isAtomic(request)) return CONTINUE;
+        if (command.apart().isEmpty() || partitions.isAlone() || isAtomic(request)) return CONTINUE;
         return split(request);
     }
 
