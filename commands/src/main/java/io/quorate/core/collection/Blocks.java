@@ -118,7 +118,7 @@ public final class Blocks {
     /// Fills an array with the bytes from an index on, and with zeros behind the end.
     public void copy(int from, byte[] into) {
         int there = Math.clamp(length - (long) from, 0, into.length);
-        Arrays.fill(into, whole == null ? 0 : there, into.length, (byte) 0);
+        Arrays.fill(into, there, into.length, (byte) 0);
         if (there == 0) return;
         if (whole == null) copyCached(from, there, into, 0);
         else System.arraycopy(whole, wholeAt + from, into, 0, there);
@@ -161,24 +161,36 @@ public final class Blocks {
         return rows.cachedCount(name(from / BLOCK_BYTES), name((from + count - 1) / BLOCK_BYTES + 1)) >= 0;
     }
 
-    /// Copies bytes straight from their rows.
+    /// Copies bytes straight from their rows, and the zeros between these.
     private void copyCached(int from, int count, byte[] into, int at) {
+        var copier = new RowReader<Boolean>() {
+            /// The index of the string up to which the array is filled.
+            int done = from;
+
+            long zeroCount;
+
+            @Override
+            public Boolean read(RowReader.Row block) {
+                int start = index(block.keyBytes(), block.keyFrom() + Key.ELEMENT_PREFIX) * BLOCK_BYTES;
+                if (done < start) fillTo(start);
+                int length = Math.min(from + count, start + block.valueLength()) - done;
+                if (length <= 0) return false;
+                System.arraycopy(block.valueBytes(), block.valueFrom() + done - start, into, at + done - from, length);
+                done += length;
+                return true;
+            }
+
+            void fillTo(int index) {
+                Arrays.fill(into, at + done - from, at + index - from, (byte) 0);
+                zeroCount += index - done;
+                done = index;
+            }
+        };
         int first = from / BLOCK_BYTES;
         int end = (from + count - 1) / BLOCK_BYTES + 1;
-        long bytes = 0;
-        for (int copied : rows.range(name(first), name(end), end - first, row -> copy(row, from, count, into, at)))
-            bytes += copied;
-        transaction.countRead(count - bytes); // as in inRows
-    }
-
-    /// @return the number of bytes that the block has given
-    private static int copy(RowReader.Row block, int from, int count, byte[] into, int at) {
-        int start = index(block.keyBytes(), block.keyFrom() + Key.ELEMENT_PREFIX) * BLOCK_BYTES;
-        int begin = Math.max(from, start);
-        int length = Math.min(from + count, start + block.valueLength()) - begin;
-        if (length <= 0) return 0;
-        System.arraycopy(block.valueBytes(), block.valueFrom() + begin - start, into, at + begin - from, length);
-        return length;
+        var _ = rows.range(name(first), name(end), end - first, copier);
+        copier.fillTo(from + count);
+        transaction.countRead(copier.zeroCount); // as in inRows
     }
 
     /// The blocks that overlap a range of bytes.

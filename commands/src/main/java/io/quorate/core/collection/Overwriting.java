@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 /// Replaces the value of a key by a string that is computed in pieces. If the key has nearly the same long string, only
 /// the [Blocks] that differ are written: a bitmap is often computed again from sources that have changed little.
 public final class Overwriting {
-    /// Bytes that are computed at a time: some blocks, which stay in the processor's first cache.
-    public static final int PIECE_BYTES = 8 * Blocks.BLOCK_BYTES;
+    /// Bytes that are computed at a time: enough to outweigh the search for their blocks, which stay in the processor's
+    /// cache.
+    public static final int PIECE_BYTES = 32 * Blocks.BLOCK_BYTES;
 
     /// At most this part of the blocks is written singly. More of them would cost as much as one long row.
     private static final int CHANGED_SHARE = 8;
@@ -70,7 +71,7 @@ public final class Overwriting {
         int length = former.length();
         int countMax = Math.max(1, length / Blocks.BLOCK_BYTES / CHANGED_SHARE);
         List<Block> changed = new ArrayList<>();
-        byte[] before = new byte[PIECE_BYTES];
+        byte[] before = new byte[Math.min(length, PIECE_BYTES)];
         for (int from = 0; from < length; from += PIECE_BYTES) {
             former.copy(from, before);
             byte[] now = pieces.from(from);
