@@ -283,9 +283,10 @@ public final class CommandsBenchmark implements Benchmark {
         }
     }
 
-    /// Kvrocks has one database, and only pretends to move a key to another.
+    /// Kvrocks has one database, and only pretends to move a key to another. Its `XINFO STREAM FULL` leaves out the
+    /// groups, which are most of the reply.
     private static boolean lacks(String store, Row row, Trial trial) {
-        if (store.equals(KVROCKS) && row.example().contains("%database")) return true;
+        if (store.equals(KVROCKS) && row.example().matches(".*%database.*|XINFO .* FULL .*")) return true;
         String errors = LACKING.get(store);
         return errors != null
                 && trial.errors().keySet().stream()
