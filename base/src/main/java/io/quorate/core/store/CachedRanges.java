@@ -218,8 +218,15 @@ final class CachedRanges {
         }
     }
 
+    /// Follows the deletion of some or all elements of a collection.
+    void deleted(WriteSet.Change.DeleteRange range) {
+        RangeSet set = setOf(range.from());
+        if (range.from().bytes().length == Key.ELEMENT_PREFIX) dropCollection(range.from());
+        else if (set != null) set.remove(range.from().bytes(), range.to().bytes());
+    }
+
     /// @param element any key within the collection
-    void dropCollection(RowKey element) {
+    private void dropCollection(RowKey element) {
         RangeSet set = setOf(element);
         if (set == null) return;
         set.drop(-1);

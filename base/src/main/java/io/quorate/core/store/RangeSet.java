@@ -280,7 +280,8 @@ final class RangeSet {
         cache.grew(rows.bytes() - before);
     }
 
-    private void remove(byte[] from, byte @Nullable [] to) {
+    /// Removes the rows with `from <= key < to`; `to` is null for the end.
+    void remove(byte[] from, byte @Nullable [] to) {
         long before = rows.bytes();
         rows.remove(from, to);
         cache.grew(rows.bytes() - before);

@@ -551,6 +551,11 @@ abstract sealed class RowTransaction permits Transaction {
                 && writtenBytes <= rows.memory().writeBytesMax() / 2;
     }
 
+    /// As [#hasRoomFor], for rows that may have to be fetched.
+    public final boolean hasRoomForRows(long count, long bytes) {
+        return count <= rows.memory().readRowsMax() / 2 && hasRoomFor(bytes + count * Fetched.ROW_BYTES, 0);
+    }
+
     /// Bytes that count towards the limit for reads so far.
     final long readBytes() {
         return readBytes;
@@ -697,12 +702,10 @@ abstract sealed class RowTransaction permits Transaction {
         writes = writes().thenDelete(ranges, keyCount, expiringCount);
     }
 
-    /// Deletes all elements of a buried generation, in a time that does not depend on their number.
-    ///
-    /// @param buried see [Key#buried(long)]
-    public final void deleteElements(RowKey buried) {
-        var all = new WriteSet.Change.DeleteRange(Key.elementsOf(buried, false), Key.elementsOf(buried, true));
-        writes = writes().thenDelete(List.of(all), 0, 0);
+    /// Deletes the rows of one generation with `from <= key < to`, in a time that does not depend on their number. The
+    /// transaction must not read that generation afterwards: its scans see all or none of their rows as deleted.
+    public final void deleteElements(RowKey from, RowKey to) {
+        writes = writes().thenDelete(List.of(new WriteSet.Change.DeleteRange(from, to)), 0, 0);
     }
 
     /// Discards all writes, because the transaction is refused.

@@ -386,10 +386,12 @@ public final class Rows {
         return overlay.write(lsn, writeSet);
     }
 
-    /// Single rows of a generation stay in the cache until they are evicted: no request asks for them.
+    /// Single elements stay in the cache until they are evicted. No request asks for them: they are buried, or only
+    /// read
+    /// in order.
     private void forget(WriteSet.Change.DeleteRange range) {
-        if (range.isOfGeneration()) {
-            ranges.dropCollection(range.from());
+        if (range.isOfElements()) {
+            ranges.deleted(range);
             return;
         }
         cache.clear(); // nearly every row is in the range

@@ -50,9 +50,10 @@ public record WriteSet(long time, long keyCountChange, long expiringCountChange,
         /// Deletes all rows with `from <= key < to`. In a write set, deletions of ranges come before changes to
         /// rows.
         record DeleteRange(RowKey from, RowKey to) implements Change {
-            /// True if these are the rows of one buried generation, which no request reads.
-            public boolean isOfGeneration() {
-                return from.kind() == RowKey.ELEMENT_SPACE && from.bytes().length == Key.ELEMENT_PREFIX;
+            /// True if the range begins among the elements of a generation. It ends there, too, unless its record has
+            /// flushed their database before.
+            public boolean isOfElements() {
+                return from.kind() == RowKey.ELEMENT_SPACE && from.bytes().length >= Key.ELEMENT_PREFIX;
             }
         }
     }
@@ -66,7 +67,7 @@ public record WriteSet(long time, long keyCountChange, long expiringCountChange,
 
     /// True if the changes begin with the deletion of a database.
     public boolean flushes() {
-        return !changes.isEmpty() && changes.getFirst() instanceof Change.DeleteRange range && !range.isOfGeneration();
+        return !changes.isEmpty() && changes.getFirst() instanceof Change.DeleteRange range && !range.isOfElements();
     }
 
     /// Size of the changed keys and values, bytes.

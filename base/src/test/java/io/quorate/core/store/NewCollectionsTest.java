@@ -153,7 +153,8 @@ class NewCollectionsTest {
         long generation = create(100);
         apply();
         bury(generation);
-        write(transaction -> transaction.deleteElements(KEY.buried(generation)));
+        write(transaction -> transaction.deleteElements(
+                Key.elementsOf(KEY.buried(generation), false), Key.elementsOf(KEY.buried(generation), true)));
         assertThat(unapplied.getLast().flushes()).isFalse();
         assertThat(areCached(other, generation)).containsExactly(true, false);
 
@@ -171,7 +172,12 @@ class NewCollectionsTest {
         long generation = create(100);
         if (isApplied) apply();
         long committed = rows.newestLsn();
-        write(isFlush ? Transaction::clear : transaction -> transaction.deleteElements(KEY.buried(generation)));
+        write(
+                isFlush
+                        ? Transaction::clear
+                        : transaction -> transaction.deleteElements(
+                                Key.elementsOf(KEY.buried(generation), false),
+                                Key.elementsOf(KEY.buried(generation), true)));
 
         assertThat(rowCount(Transaction.reading(rows, Fetched.NOTHING, 1, committed, Rules.ALL), generation))
                 .isEqualTo(100);

@@ -17,7 +17,7 @@ final class CollectionHead {
     private static final int COMPACT_BYTES_MAX = 2_048;
     /// A collection that has shrunk to this count and these bytes may return to the head row: half of what the row may
     /// hold, so that a collection near the limit does not switch between the two forms.
-    private static final int GATHERED_COUNT_MAX = COMPACT_COUNT_MAX / 2;
+    static final int GATHERED_COUNT_MAX = COMPACT_COUNT_MAX / 2;
 
     private static final int GATHERED_BYTES_MAX = COMPACT_BYTES_MAX / 2;
 

@@ -22,7 +22,8 @@ public record Copying(Key from, Head head, Key to, long generation, byte[] next)
         var target = new ElementRows(transaction, to, into);
         int wanted = Extent.of(head).portion(countMax);
         List<Element> found = source.range(next, NO_BYTES, wanted);
-        for (Element element : found) target.put(element.key(), element.value());
+        Cuts cuts = Cuts.of(head);
+        for (Element each : found) if (!cuts.hide(each.key(), each.value())) target.put(each.key(), each.value());
         Head made = under(into);
         if (found.size() < wanted) return new Progress(made, null);
         byte[] behind = ElementRows.behind(found.getLast().key());

@@ -60,6 +60,16 @@ record ElementRows(Transaction transaction, Key key, long generation) {
         transaction.deleteRow(key.element(generation, element));
     }
 
+    /// Removes a range of elements at once. The transaction must not read the generation afterwards.
+    void remove(byte[] from, byte[] to) {
+        transaction.deleteElements(key.element(generation, from), key.element(generation, to));
+    }
+
+    /// True until the sweep has dealt with what was [buried][#bury] from an element on.
+    boolean isBuried(byte[] from) {
+        return transaction.row(key.buried(generation, from)).isPresent();
+    }
+
     /// Removes a range of elements, whose rows are deleted later. No element must ever be put into that range again.
     ///
     /// @param from the first element

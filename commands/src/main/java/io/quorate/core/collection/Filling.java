@@ -22,4 +22,9 @@ public record Filling<E>(Key key, Shape<E> shape, @Nullable Head made, Walk<E> w
         if (rest != null) return new Progress(grown, new Filling<>(key, shape, grown, rest));
         return new Progress(grown, grown == null ? null : shape.finishing(key, grown));
     }
+
+    @Override
+    public long keptBytes() {
+        return walk.keptBytes();
+    }
 }

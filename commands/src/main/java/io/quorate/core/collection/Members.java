@@ -136,6 +136,7 @@ public final class Members {
 
     /// The values of several names, null for each that does not exist. Missing rows are fetched together.
     public byte[] @Nullable [] getAll(List<byte[]> names) {
+        if (few == null && isSet) return Places.values(rows(), NO_BYTES, head.extent(), names);
         if (few == null && times == null) return transaction.rows(rowsOf(names));
         require(names);
         var values = new byte[names.size()] @Nullable [];
@@ -231,10 +232,9 @@ public final class Members {
         return newCount;
     }
 
+    /// The rows of some names, in a collection without deadlines.
     private List<RowKey> rowsOf(List<byte[]> names) {
-        List<byte[]> elements = new ArrayList<>(names.size());
-        for (byte[] name : names) elements.add(element(name));
-        return rows().of(elements);
+        return Places.rows(rows(), NO_BYTES, names);
     }
 
     private void countPut(byte[] name, byte @Nullable [] former, byte[] value) {

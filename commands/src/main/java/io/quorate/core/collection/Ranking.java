@@ -8,9 +8,9 @@ import io.quorate.core.store.RowKey;
 import io.quorate.core.store.RowReader;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.ByteSink;
+import io.quorate.core.wire.ByteSource;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ```
 /// rest of the head: | traits u8 | count varint | bytes varint |
-///     and if they are few: (score u64 | member sized) ... |
-/// member:           | 1 | hash of the member u48 | member | -> score u64
+///     and if they are few: (score u64 | member sized) ... |, or else any [Cuts]
+/// member:           | 1 | hash of the member u48 | member | -> score u64 | last cut varint, if there is one |
 /// element:          | 2 | score in order u64 | member |
 /// counts:           | 3 or 4 | ... |, see [RankIndex]
 /// ```
@@ -46,22 +46,7 @@ public final class Ranking implements Ranked {
     /// All members in order, if they lie in the head row; else null.
     private @Nullable InlineElements few;
 
-    /// Builds a sorted set: the ranks are counted when it has all its members.
-    public static final Shape<Scored> SHAPE = new Shape<>() {
-        @Override
-        public Head with(Transaction transaction, Key key, @Nullable Head made, List<Scored> more) {
-            var ranking = new Ranking(transaction, key, made);
-            ranking.addUncounted(more);
-            return ranking.head();
-        }
-
-        @Override
-        public @Nullable Making finishing(Key key, Head made) {
-            return made.generation() == Head.NO_GENERATION
-                    ? null
-                    : new RankCounting(key, made, RankIndex.Counted.NOTHING);
-        }
-    };
+    private Cuts cuts = Cuts.NONE;
 
     /// Reads the sorted set of a key.
     ///
@@ -75,9 +60,13 @@ public final class Ranking implements Ranked {
         this.transaction = transaction;
         this.countedTogetherMax = countedTogetherMax;
         head = new CollectionHead(transaction, key, Head.SORTED_SET, stored);
-        few = stored == null
-                ? new InlineElements(NUMBER_AND_NAME)
-                : head.readElements(NUMBER_AND_NAME, stored, head.read(stored));
+        if (stored == null) {
+            few = new InlineElements(NUMBER_AND_NAME);
+            return;
+        }
+        ByteSource rest = head.read(stored);
+        few = head.readElements(NUMBER_AND_NAME, stored, rest);
+        if (few == null) cuts = Cuts.read(rest);
     }
 
     /// Number of members.
@@ -98,35 +87,35 @@ public final class Ranking implements Ranked {
     /// @param countMax number wanted, at least 1
     public Portion from(long place, int countMax) {
         if (few != null) return new Portion(range(0, count()), 0);
-        Places.Portion<Scored> portion = Places.from(
-                rows(),
-                MEMBERS,
-                RankIndex.ELEMENTS,
-                place,
-                head.portion(countMax),
-                row -> new Scored(
-                        row.key(Key.ELEMENT_PREFIX + MEMBERS.length + Places.BYTES),
-                        Double.longBitsToDouble(Scored.number(row.valueBytes(), row.valueFrom()))));
+        Places.Portion<Scored> portion =
+                Places.from(rows(), MEMBERS, RankIndex.ELEMENTS, place, head.portion(countMax), this::named);
+        if (cuts.last() > 0) portion.elements().removeIf(each -> Double.isNaN(each.score()));
         return new Portion(portion.elements(), portion.next());
+    }
+
+    /// The member of a row by name; its score is NaN if it was cut.
+    private Scored named(RowReader.Row row) {
+        byte[] member = row.key(Key.ELEMENT_PREFIX + MEMBERS.length + Places.BYTES);
+        boolean isCut = cuts.last() > 0 && cuts.hideMember(member, row.value());
+        return new Scored(
+                member, isCut ? Double.NaN : Double.longBitsToDouble(Scored.number(row.valueBytes(), row.valueFrom())));
     }
 
     // ---- One member ----
 
     /// The score of a member; null if there is no such member.
     public @Nullable Double score(byte[] member) {
-        if (few == null) {
-            byte[] score = rows().get(Places.element(MEMBERS, member));
-            return score == null ? null : Double.longBitsToDouble(Scored.number(score, 0));
-        }
+        if (few == null) return scoreOf(member, rows().get(Places.element(MEMBERS, member)));
         int index = few.indexOf(member);
         return index < 0 ? null : Double.longBitsToDouble(few.number(index));
     }
 
     /// The scores of several members, null for each that does not exist. Missing rows are fetched together.
     public @Nullable Double[] scores(List<byte[]> members) {
-        byte[] @Nullable [] values = few == null ? transaction.rows(rowsOf(members)) : null;
+        byte[] @Nullable [] values = few == null ? Places.values(rows(), MEMBERS, head.extent(), members) : null;
         var scores = new @Nullable Double[members.size()];
-        for (int i = 0; i < scores.length; i++) scores[i] = values == null ? score(members.get(i)) : scoreOf(values[i]);
+        for (int i = 0; i < scores.length; i++)
+            scores[i] = values == null ? score(members.get(i)) : scoreOf(members.get(i), values[i]);
         return scores;
     }
 
@@ -204,7 +193,7 @@ public final class Ranking implements Ranked {
         for (int i = 0; i < scores.length; i++) {
             RowKey row = rows.get(i);
             Rescored earlier = changed.get(row);
-            Double former = earlier == null ? scoreOf(scores[i]) : earlier.score;
+            Double former = earlier == null ? scoreOf(members.get(next + i), scores[i]) : earlier.score;
             Double chosen = choice.score(next + i, former);
             if (chosen == null || former != null && former.doubleValue() == chosen) continue;
             if (earlier == null) changed.put(row, new Rescored(members.get(next + i), former, chosen + 0.0));
@@ -227,7 +216,8 @@ public final class Ranking implements Ranked {
         byte[] @Nullable [] scores = transaction.rows(rows);
         Map<RowKey, Rescored> changed = new LinkedHashMap<>();
         for (int i = 0; i < scores.length; i++) {
-            if (scores[i] != null) changed.put(rows.get(i), new Rescored(members.get(i), scoreOf(scores[i]), null));
+            Double former = scoreOf(members.get(i), scores[i]);
+            if (former != null) changed.put(rows.get(i), new Rescored(members.get(i), former, null));
         }
         change(changed);
         return countBefore - count();
@@ -249,13 +239,13 @@ public final class Ranking implements Ranked {
     }
 
     private List<RowKey> rowsOf(List<byte[]> members) {
-        List<byte[]> elements = new ArrayList<>(members.size());
-        for (byte[] member : members) elements.add(Places.element(MEMBERS, member));
-        return rows().of(elements);
+        return Places.rows(rows(), MEMBERS, members);
     }
 
-    private static @Nullable Double scoreOf(byte @Nullable [] value) {
-        return value == null ? null : Double.longBitsToDouble(Scored.number(value, 0));
+    private @Nullable Double scoreOf(byte[] member, byte @Nullable [] value) {
+        return value == null || cuts.hideMember(member, value)
+                ? null
+                : Double.longBitsToDouble(Scored.number(value, 0));
     }
 
     /// Changes members. The ranks are changed first: their reads would otherwise have to skip the rows written here.
@@ -276,16 +266,16 @@ public final class Ranking implements Ranked {
         }
         for (Scored scored : come) {
             countAdded(scored);
-            rows().put(ElementRows.join(RankIndex.ELEMENTS, scored.order()), NO_BYTES);
+            writeOrder(scored);
         }
         changed.forEach((row, its) -> {
             if (its.score == null) transaction.deleteRow(row);
-            else transaction.putElement(row, Scored.bytes(Double.doubleToLongBits(its.score)));
+            else transaction.putElement(row, cuts.value(its.score));
         });
     }
 
     private static List<byte[]> ordersOf(List<Scored> members) {
-        Collections.sort(members);
+        Scored.sort(members);
         List<byte[]> orders = new ArrayList<>(members.size());
         for (Scored member : members) orders.add(member.order());
         return orders;
@@ -309,31 +299,39 @@ public final class Ranking implements Ranked {
     }
 
     private void write(Scored scored) {
-        byte[] score = Scored.bytes(Double.doubleToLongBits(scored.score()));
-        rows().put(Places.element(MEMBERS, scored.member()), score);
+        writeName(scored);
+        writeOrder(scored);
+    }
+
+    private void writeName(Scored scored) {
+        rows().put(Places.element(MEMBERS, scored.member()), cuts.value(scored.score()));
+    }
+
+    private void writeOrder(Scored scored) {
         rows().put(ElementRows.join(RankIndex.ELEMENTS, scored.order()), NO_BYTES);
     }
 
-    /// Adds members that do not exist yet, without looking for them. In a large set they have no ranks until
+    /// Adds rows of members that do not exist yet, without looking for them. In a large set they have no ranks until
     /// [RankIndex#count] has counted all members.
-    ///
-    /// @param more members with scores other than NaN
-    void addUncounted(List<Scored> more) {
+    void addUncounted(List<RankRows.Row> more) {
+        for (RankRows.Row row : more) if (row.isOfName()) countAdded(row.member());
+        if (few != null && !head.isSmall()) spread(list(few, 0, few.count()));
         List<Scored> all = few == null ? null : list(few, 0, few.count());
-        for (Scored each : more) {
-            var scored = new Scored(each.member(), each.score() + 0.0);
-            countAdded(scored);
-            if (all == null) write(scored);
-            else all.add(scored);
+        for (RankRows.Row row : more) {
+            var scored = new Scored(row.member().member(), row.member().score() + 0.0);
+            if (all != null && row.isOfName()) all.add(scored);
+            if (all != null) continue;
+            if (row.isOfName()) writeName(scored);
+            else writeOrder(scored);
         }
         if (all == null) return;
-        Collections.sort(all);
-        if (head.isSmall()) few = inline(all);
-        else spread(all);
+        Scored.sort(all);
+        few = inline(all);
     }
 
     private void spread(List<Scored> all) {
         head.spread();
+        cuts = Cuts.NONE;
         few = null;
         all.forEach(this::write);
     }
@@ -396,6 +394,29 @@ public final class Ranking implements Ranked {
             taken.forEach(this::erase);
         }
         return taken;
+    }
+
+    /// Removes the members of some ranks as one of the [Cuts]. It reads them, but writes only their counts. The
+    /// transaction must not read the set afterwards, except to [#save()] it. Parameters as of [#range].
+    ///
+    /// @return false if nothing was done, because a limit would be passed
+    public boolean tryCut(long from, long to) {
+        long bytes = head.has(Traits.LONG) ? head.bytes() : (to - from) * (Long.BYTES + Traits.SHORT_BYTES_MAX);
+        if (count() - (to - from) <= CollectionHead.GATHERED_COUNT_MAX || !transaction.hasRoomForRows(to - from, bytes))
+            return false;
+        List<Scored> taken = range(from, to);
+        Cuts more = cuts.with(taken.getFirst(), taken.getLast(), !rows().isBuried(Cuts.BURIED));
+        if (more == null) return false;
+        cuts = more;
+        List<byte[]> orders = new ArrayList<>(taken.size());
+        for (Scored scored : taken) orders.add(scored.order());
+        new RankChanges(index(), countedTogetherMax).carryOut(orders, List.of());
+        taken.forEach(this::countRemoved);
+        rows().remove(
+                        ElementRows.join(RankIndex.ELEMENTS, orders.getFirst()),
+                        ElementRows.join(RankIndex.ELEMENTS, ElementRows.behind(orders.getLast())));
+        rows().bury(Cuts.BURIED, cuts.write(new ByteSink(0)).toByteArray());
+        return true;
     }
 
     // ---- Ranks ----
@@ -484,6 +505,7 @@ public final class Ranking implements Ranked {
         }
         ByteSink rest = head.write(few == null ? 0 : few.bytes());
         if (few != null) few.writeTo(rest);
+        else cuts.write(rest);
         return head.with(rest);
     }
 

@@ -4,6 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.List;
 
 /// A member of a sorted set with its score. Members are ordered by score, then by bytes.
 public record Scored(byte[] member, double score) implements Comparable<Scored> {
@@ -26,6 +27,12 @@ public record Scored(byte[] member, double score) implements Comparable<Scored> 
     @Override
     public int hashCode() {
         return 31 * Double.hashCode(score) + Arrays.hashCode(member);
+    }
+
+    /// Sorts members.
+    public static void sort(List<Scored> all) {
+        Presort.by(each -> orderOf(each.score), all);
+        all.sort(null);
     }
 
     /// Bytes that compare as members do: `| score u64 | member |`.

@@ -20,6 +20,11 @@ public interface Walk<E> {
     ///     are large
     Portion<E> next(Transaction transaction, int countMax);
 
+    /// See [Making#keptBytes].
+    default long keptBytes() {
+        return 0;
+    }
+
     /// A walk over these elements, followed by others.
     default Walk<E> then(Walk<E> others) {
         return (transaction, countMax) -> {

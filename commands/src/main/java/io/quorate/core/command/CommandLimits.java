@@ -65,6 +65,11 @@ public record CommandLimits(long valueBytesMax, int rowsPerTurnMax, long listing
     /// @param changed number of elements to remove or move
     /// @param left number of elements afterwards
     public boolean makesAnew(Execution execution, long changed, long left) {
-        return changed > (long) TURNS_IN_PLACE * rowsPerTurnMax && (execution.mayContinue() || left < changed);
+        return changed > inPlaceMax() && (execution.mayContinue() || left < changed);
+    }
+
+    /// Most elements that a command changes one by one, if it has another way.
+    public int inPlaceMax() {
+        return (int) Math.min((long) TURNS_IN_PLACE * rowsPerTurnMax, Integer.MAX_VALUE);
     }
 }

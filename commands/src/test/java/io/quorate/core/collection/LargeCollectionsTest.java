@@ -73,7 +73,7 @@ class LargeCollectionsTest {
         expected.forEach((number, score) -> all.add(new Scored(element(number), score)));
         Walk<Scored> walk = (_, _) -> new Walk.Portion<>(all, null);
         shelf.run((transaction, _) -> {
-            Making rest = Filling.of(shelf.key(), Ranking.SHAPE, walk);
+            Making rest = RankRows.filling(shelf.key(), walk);
             for (Making.Progress done; rest != null; rest = done.rest()) {
                 done = rest.next(transaction, 100);
                 if (done.rest() == null) transaction.put(shelf.key(), Objects.requireNonNull(done.made()));

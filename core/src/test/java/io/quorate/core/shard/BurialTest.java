@@ -68,6 +68,49 @@ class BurialTest {
     }
 
     @Test
+    void theMembersThatASortedSetHasLostInCutsGoAndThoseThatReturnStay() {
+        var scores = new StringBuilder("ZADD z");
+        for (int i = 0; i < ELEMENTS; i++)
+            scores.append(' ').append(i).append(" m").append(i);
+        node.given(scores.toString());
+        node.rest();
+        int before = rowCount(node);
+
+        node.given("ZREMRANGEBYSCORE z 10 59", "ZADD z 20 m20 70 m21 30 new", "ZREMRANGEBYSCORE z 60 109");
+        Node restarted = node.afterPowerCut().start();
+        restarted.rest();
+
+        assertThat(rowCount(restarted)).isEqualTo(before - 2 * 98);
+        assertThat(restarted
+                        .connect()
+                        .say("ZSCORE z m20")
+                        .say("ZSCORE z m21")
+                        .say("ZRANK z new")
+                        .say("ZCARD z")
+                        .heard())
+                .containsExactly("20.0", "nil", "11", "202");
+    }
+
+    @Test
+    void theEntriesOfADeletedConsumerGoAndThoseOfOthersStay() {
+        for (int i = 1; i <= ELEMENTS; i++) node.given("XADD s " + i + " f v");
+        node.given("XGROUP CREATE s g 0", "XREADGROUP GROUP g a COUNT 2 STREAMS s >");
+        node.given("XREADGROUP GROUP g z COUNT 1 STREAMS s >");
+        node.rest();
+        int before = rowCount(node);
+        String pending = node.connect().say("XPENDING s g").lastHeard();
+        node.given("XREADGROUP GROUP g m STREAMS s >");
+
+        Node.Session client = node.connect().say("XGROUP DELCONSUMER s g m");
+        node.rest();
+
+        assertThat(rowCount(node)).isEqualTo(before);
+        client.say("XPENDING s g").say("XACK s g 1 3 4");
+        node.rest();
+        assertThat(client.heard()).containsExactly("" + (ELEMENTS - 3), pending, "2");
+    }
+
+    @Test
     void aCollectionThatWasRenamedStays() {
         node.given(large("SADD {a}1"), "RENAME {a}1 {a}2");
         node.rest();

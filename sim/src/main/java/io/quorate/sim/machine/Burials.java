@@ -28,8 +28,11 @@ final class Burials {
     /// A write set is about to be applied to the rows.
     void writes(NavigableMap<RowKey, byte[]> rows, WriteSet writeSet) {
         for (WriteSet.Change change : writeSet.changes()) {
-            if (change instanceof WriteSet.Change.DeleteRange range && range.isOfGeneration())
-                trace.count("a collection is swept as a range");
+            if (change instanceof WriteSet.Change.DeleteRange range && range.isOfElements())
+                trace.count(
+                        range.from().bytes().length == Key.ELEMENT_PREFIX
+                                ? "a collection is swept as a range"
+                                : "a sorted set is cut");
             if (!(change instanceof WriteSet.Change.Put put)) continue;
             int kind = put.key().kind();
             if (kind == RowKey.BURIED_SPACE) buries(rows, writeSet, put.key());

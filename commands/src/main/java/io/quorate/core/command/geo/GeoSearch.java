@@ -2,6 +2,7 @@ package io.quorate.core.command.geo;
 
 import io.quorate.core.collection.Bound;
 import io.quorate.core.collection.Filling;
+import io.quorate.core.collection.RankRows;
 import io.quorate.core.collection.Ranking;
 import io.quorate.core.collection.Scored;
 import io.quorate.core.collection.Walk;
@@ -117,7 +118,7 @@ final class GeoSearch {
         List<Scored> scored = found.stream()
                 .map(each -> storesDistance ? new Scored(each.scored().member(), each.metres() / unit) : each.scored())
                 .toList();
-        Filling<Scored> filling = Filling.of(to, Ranking.SHAPE, new Listed(scored));
+        Filling<?> filling = RankRows.filling(to, new Listed(scored));
         return Building.inPlaceOf(execution, body.limits(), body, List.of(execution.key(body.source())), filling);
     }
 

@@ -8,8 +8,8 @@ import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.Transaction;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -119,35 +119,37 @@ record ScoredSelection(Kind kind, Aggregate aggregate, double[] weights, List<Ke
     /// @param walked with their scores in the source that is walked through
     private List<Scored> selected(Transaction transaction, List<Scored> walked) {
         List<Scored> left = new ArrayList<>(walked);
-        var sums = new @Nullable Double[left.size()];
+        double[] sums = new double[left.size()];
+        Arrays.fill(sums, Double.NaN); // no score so far
         for (int source = 0; source < sources.size() && !left.isEmpty(); source++) {
             @Nullable Double[] scores = source == index ? null : scores(transaction, source, left);
             int keptCount = 0;
             for (int i = 0; i < left.size(); i++) {
-                Double score = scores == null ? Double.valueOf(left.get(i).score()) : scores[i];
+                boolean isThere = scores == null || scores[i] != null;
                 boolean isLeftOut = switch (kind) {
-                    case UNION -> score != null && source < index;
-                    case INTER -> score == null;
-                    case DIFF -> score != null && source > 0;
+                    case UNION -> isThere && source < index;
+                    case INTER -> !isThere;
+                    case DIFF -> isThere && source > 0;
                 };
                 if (isLeftOut) continue;
-                Double sum = sums[i];
-                if (score != null)
-                    sum = sum == null ? weighted(score, source) : aggregate.of(sum, weighted(score, source));
+                double sum = sums[i];
+                if (isThere) {
+                    double score = weighted(scores == null ? left.get(i).score() : scores[i], source);
+                    sum = Double.isNaN(sum) ? score : aggregate.of(sum, score);
+                }
                 sums[keptCount] = sum;
                 left.set(keptCount++, left.get(i));
             }
             left.subList(keptCount, left.size()).clear();
         }
-        for (int i = 0; i < left.size(); i++)
-            left.set(i, new Scored(left.get(i).member(), Objects.requireNonNull(sums[i])));
+        for (int i = 0; i < left.size(); i++) left.set(i, new Scored(left.get(i).member(), sums[i]));
         return left;
     }
 
     private @Nullable Double[] scores(Transaction transaction, int source, List<Scored> members) {
-        return Source.of(transaction, sources.get(source))
-                .scores
-                .apply(members.stream().map(Scored::member).toList());
+        List<byte[]> names = new ArrayList<>(members.size());
+        for (Scored each : members) names.add(each.member());
+        return Source.of(transaction, sources.get(source)).scores.apply(names);
     }
 
     private double weighted(double score, int source) {

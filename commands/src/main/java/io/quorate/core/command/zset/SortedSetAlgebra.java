@@ -10,7 +10,7 @@ import static io.quorate.core.command.KeyRange.Use.RO;
 import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
 import io.quorate.core.collection.Filling;
-import io.quorate.core.collection.Ranking;
+import io.quorate.core.collection.RankRows;
 import io.quorate.core.collection.Scored;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
@@ -32,7 +32,6 @@ import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.KeyEvents;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /// Unions, intersections and differences of sorted sets. Sets are allowed, too: their members have the score 1.
@@ -119,7 +118,7 @@ public final class SortedSetAlgebra {
                         selection.sources(),
                         selection.walked())
                 .list(selection, scored -> scored.member().length, members -> {
-                    Collections.sort(members);
+                    Scored.sort(members);
                     return SortedSets.reply(members, request.withScores);
                 });
     }
@@ -145,7 +144,7 @@ public final class SortedSetAlgebra {
         @Override
         public Reply execute(Execution execution) {
             ScoredSelection members = new SortedSetAlgebra(execution, kind, name, 2).selection(false);
-            Filling<Scored> filling = Filling.of(execution.key(1), Ranking.SHAPE, members);
+            Filling<?> filling = RankRows.filling(execution.key(1), members);
             return Building.inPlaceOf(execution, limits, this, members.sources(), filling);
         }
     }

@@ -12,6 +12,7 @@ import static io.quorate.core.command.KeyRange.Use.RW;
 import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
 import io.quorate.core.collection.Filling;
+import io.quorate.core.collection.RankRows;
 import io.quorate.core.collection.Ranking;
 import io.quorate.core.collection.Scored;
 import io.quorate.core.collection.Walk;
@@ -34,6 +35,12 @@ import java.util.List;
 public final class SortedSetRanges {
     private static final String COST =
             "O(log(N)+M) where N is the size of the sorted set and M that of what is returned";
+
+    /// A cut reads its members in one turn, and takes those of so many. That is a tenth of the work to delete them.
+    private static final int CUT_TURNS_MAX = 256;
+
+    /// If less than this part of the removed members is left, building the set anew costs less than the sweep.
+    private static final int LEFT_SHARE = 8;
 
     private SortedSetRanges() {}
 
@@ -156,16 +163,31 @@ public final class SortedSetRanges {
             long count = range.count();
             if (count == ranking.count()) {
                 execution.transaction().remove(key);
+            } else if (mayCut(execution, key, count, ranking.count() - count)
+                    && ranking.tryCut(range.from(), range.to())) {
+                ranking.save();
             } else if (limits.makesAnew(execution, count, ranking.count() - count)) {
                 Walk<Scored> others =
                         new RankWalk(key, 0, range.from()).then(new RankWalk(key, range.to(), ranking.count()));
-                Filling<Scored> kept = Filling.of(key, Ranking.SHAPE, others);
+                Filling<?> kept = RankRows.filling(key, others);
                 return Building.ofKept(execution, limits, this, kept, Reply.integer(count));
             } else {
                 var _ = ranking.take(range.from(), range.to());
                 ranking.save();
             }
             return Reply.integer(count);
+        }
+
+        /// A command in a transaction may be followed by reads of the set. A feed learns of a new value from its
+        /// generation.
+        private boolean mayCut(Execution execution, Key key, long removed, long left) {
+            Transaction transaction = execution.transaction();
+            return removed > transaction.rules().limit(limits.inPlaceMax(), 1)
+                    && execution.mayContinue()
+                    && transaction.isUpgraded()
+                    && !transaction.hasFeed(key)
+                    && removed <= (long) CUT_TURNS_MAX * limits.rowsPerTurnMax()
+                    && left > removed / LEFT_SHARE;
         }
     }
 
@@ -176,7 +198,7 @@ public final class SortedSetRanges {
             ScoreRange range = RangeRequest.of(execution, 2, false).range();
             Key source = execution.key(2);
             var members = new RankWalk(source, range.from(), range.to());
-            Filling<Scored> filling = Filling.of(execution.key(1), Ranking.SHAPE, members);
+            Filling<?> filling = RankRows.filling(execution.key(1), members);
             return Building.inPlaceOf(execution, limits, this, List.of(source), filling);
         }
     }

@@ -2,8 +2,8 @@ package io.quorate.core.command.zset;
 
 import io.quorate.core.collection.Contents;
 import io.quorate.core.collection.Extent;
-import io.quorate.core.collection.Filling;
 import io.quorate.core.collection.Making;
+import io.quorate.core.collection.RankRows;
 import io.quorate.core.collection.Ranking;
 import io.quorate.core.collection.Scored;
 import io.quorate.core.collection.Traits;
@@ -69,7 +69,7 @@ public final class SortedSetType extends ValueType {
         Elements all = dump.elements();
         var members = new DumpedElements<>(
                 all::hasNext, () -> new Scored(all.next(), all.nextScore()), scored -> scored.member().length);
-        return Filling.of(key, Ranking.SHAPE, members);
+        return RankRows.filling(key, members);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.quorate.core.shard.gc;
 
+import io.quorate.core.collection.Cuts;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.Page;
 import io.quorate.core.store.RowKey;
@@ -7,7 +8,9 @@ import io.quorate.core.store.Scan;
 import io.quorate.core.store.Transaction;
 import io.quorate.core.store.WriteSet;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -19,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Each tombstone of a range slows all reads of the store until it is compacted. So only the rest of a generation that
 /// has lasted for many steps is deleted as one range.
+///
+/// The [Cuts] of a sorted set are swept like a range, but only the rows that they hide are deleted.
 ///
 /// Rows of their own name the buried generations and ranges, so the next leader continues with them.
 public final class CollectionGc implements SweepPlan {
@@ -48,6 +53,9 @@ public final class CollectionGc implements SweepPlan {
     private final List<RowKey> buried = new ArrayList<>();
     /// End of their element rows.
     private RowKey end = Key.endOfBuried(0);
+    /// Null unless these are the members of a sorted set.
+    private @Nullable Cuts cuts;
+
     /// Steps that have deleted some of these rows.
     private int stepCount;
 
@@ -103,14 +111,29 @@ public final class CollectionGc implements SweepPlan {
         if (buried.isEmpty() || isJoining) return;
         // The generation may not be buried any more: this node was deposed, and its deletion was never
         // committed.
-        for (byte[] value : transaction.rows(buried)) if (value == null) return;
+        byte[] @Nullable [] values = transaction.rows(buried);
+        for (byte[] value : values) if (value == null) return;
+        if (cuts != null) {
+            sweep(Objects.requireNonNull(Cuts.of(buried.getFirst(), values[0])), page, transaction);
+            return;
+        }
         if (!isDone && isLarge(transaction)) {
-            transaction.deleteElements(buried.getFirst());
+            transaction.deleteElements(Key.elementsOf(buried.getFirst(), false), end);
             isDone = true;
         } else {
             for (Page.Row row : page.rows()) transaction.deleteRow(row.key());
         }
         if (isDone) buried.forEach(transaction::deleteRow);
+    }
+
+    /// A later cut leaves the buried row in place, and so the sweep begins again.
+    private void sweep(Cuts now, Page page, Transaction transaction) {
+        for (Page.Row row : page.rows()) {
+            byte[] key = row.key().bytes();
+            if (now.hide(Arrays.copyOfRange(key, Key.ELEMENT_PREFIX, key.length), row.value()))
+                transaction.deleteRow(row.key());
+        }
+        if (isDone && now.equals(cuts)) transaction.deleteRow(buried.getFirst());
     }
 
     private boolean isLarge(Transaction transaction) {
@@ -144,9 +167,10 @@ public final class CollectionGc implements SweepPlan {
             }
             buried.add(generation);
             stepCount = 0;
-            end = Key.endOfBuried(generation, found.value());
+            cuts = Cuts.of(generation, found.value());
+            end = cuts == null ? Key.endOfBuried(generation, found.value()) : Cuts.endOf(generation);
             note(unsearched, generation); // this one until it is done, and perhaps others behind it
-            isJoining = found.value().length > 0;
+            isJoining = cuts == null && found.value().length > 0;
             return isJoining
                     ? new Scan(generation, Key.endOfRanges(generation), RANGES_MAX, Scan.ALL)
                     : elements(Key.elementsOf(generation, false));
@@ -166,7 +190,7 @@ public final class CollectionGc implements SweepPlan {
     }
 
     private Scan elements(RowKey from) {
-        return new Scan(from, end, ELEMENTS_PER_STEP_MAX, Scan.KEYS);
+        return new Scan(from, end, ELEMENTS_PER_STEP_MAX, cuts == null ? Scan.KEYS : Scan.ALL);
     }
 
     @Override

@@ -201,6 +201,9 @@ final class SpanCopy {
         List<WriteSet.Change.OfRow> heads = new ArrayList<>(1);
         List<WriteSet.Change.OfRow> others = new ArrayList<>(0);
         for (WriteSet.Change change : writeSet.changes()) {
+            // A move carries single rows. So the record's head brings the collection anew.
+            if (change instanceof WriteSet.Change.DeleteRange range && range.isOfElements())
+                forget(byFirstRow.get(Key.generationRow(range.from())));
             if (!(change instanceof WriteSet.Change.OfRow row)) continue;
             if (row instanceof WriteSet.Change.Put && isAhead(row.key()))
                 ahead += new MoveMessage.Row(row, false).weight();
@@ -241,7 +244,12 @@ final class SpanCopy {
         Head value = withRows(head);
         if (value != null
                 && Key.generationRow(Key.ofHead(head.key()).buried(value)).equals(former.first())) return;
-        byHead.remove(head.key());
+        forget(former);
+    }
+
+    private void forget(@Nullable Copied former) {
+        if (former == null) return;
+        byHead.remove(former.key.head());
         byFirstRow.remove(former.first());
         unread.remove(former);
         brought.remove(former);
