@@ -164,7 +164,7 @@ public final class Blocks {
     /// Copies bytes straight from their rows, and the zeros between these.
     private void copyCached(int from, int count, byte[] into, int at) {
         var copier = new RowReader<Boolean>() {
-            /// The index of the string up to which the array is filled.
+            // The index of the string up to which the array is filled.
             int done = from;
 
             long zeroCount;

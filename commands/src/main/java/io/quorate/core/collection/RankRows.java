@@ -8,8 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The rows of a sorted set that is being built. Members are gathered in runs, and each run is written twice: in the
-/// order of the names' hashes, and in that of the scores. Rows in their order cost the cache and the store half as
-/// much.
+/// order of the names' hashes, and in that of the scores. Rows in their order cost the cache and the store less.
 ///
 /// @param source the members that are not gathered yet; null if there are none
 /// @param due the rows of the last run that are not written yet

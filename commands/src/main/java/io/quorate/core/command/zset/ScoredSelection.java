@@ -125,7 +125,8 @@ record ScoredSelection(Kind kind, Aggregate aggregate, double[] weights, List<Ke
             @Nullable Double[] scores = source == index ? null : scores(transaction, source, left);
             int keptCount = 0;
             for (int i = 0; i < left.size(); i++) {
-                boolean isThere = scores == null || scores[i] != null;
+                Double other = scores == null ? null : scores[i];
+                boolean isThere = scores == null || other != null;
                 boolean isLeftOut = switch (kind) {
                     case UNION -> isThere && source < index;
                     case INTER -> !isThere;
@@ -134,7 +135,7 @@ record ScoredSelection(Kind kind, Aggregate aggregate, double[] weights, List<Ke
                 if (isLeftOut) continue;
                 double sum = sums[i];
                 if (isThere) {
-                    double score = weighted(scores == null ? left.get(i).score() : scores[i], source);
+                    double score = weighted(other == null ? left.get(i).score() : other, source);
                     sum = Double.isNaN(sum) ? score : aggregate.of(sum, score);
                 }
                 sums[keptCount] = sum;

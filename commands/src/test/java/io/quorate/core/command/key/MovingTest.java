@@ -40,7 +40,7 @@ class MovingTest {
         var moved = new CommandRunner(where, 1 << 20);
         var copied = new CommandRunner(CommandRunner.Where.STORE, 1 << 20);
         copied.keepWayBack();
-        var random = new Random(where.ordinal());
+        var random = new Random(where.name().hashCode());
         for (int step = 0; step < 1_500; step++) {
             String key = "k" + random.nextInt(3);
             int database = DATABASES.get(random.nextInt(DATABASES.size()));

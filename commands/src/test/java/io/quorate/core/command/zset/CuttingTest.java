@@ -39,7 +39,7 @@ class CuttingTest {
     void theSetIsTheSameAsIfEachMemberWereRemoved(CommandRunner.Where where) {
         var cutting = new CommandRunner(where, new CommandLimits(1 << 20, 2, 1 << 20));
         var plain = new CommandRunner(CommandRunner.Where.STORE, 1 << 20);
-        var random = new Random(where.ordinal());
+        var random = new Random(where.name().hashCode());
         IntFunction<String> member = _ -> " m" + random.nextInt(MEMBERS);
         IntFunction<String> scored = i -> " " + random.nextInt(SCORES) + member.apply(i);
         int cutCount = 0;

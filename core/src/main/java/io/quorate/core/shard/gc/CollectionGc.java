@@ -114,7 +114,8 @@ public final class CollectionGc implements SweepPlan {
         byte[] @Nullable [] values = transaction.rows(buried);
         for (byte[] value : values) if (value == null) return;
         if (cuts != null) {
-            sweep(Objects.requireNonNull(Cuts.of(buried.getFirst(), values[0])), page, transaction);
+            Cuts now = Cuts.of(buried.getFirst(), Objects.requireNonNull(values[0]));
+            sweep(Objects.requireNonNull(now), page, transaction);
             return;
         }
         if (!isDone && isLarge(transaction)) {
