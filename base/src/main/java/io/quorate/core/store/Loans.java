@@ -18,7 +18,7 @@ public record Loans(byte[] row) {
 
     static final Loans NONE = new Loans(new byte[0]);
 
-    /// Each change rewrites the row, and a flush deletes one range more for each loan.
+    /// Each change rewrites the row, and a flush deletes two more ranges for each loan.
     private static final int COUNT_MAX = 1_024;
 
     private static final int BYTES = Key.ELEMENT_PREFIX + 1;
@@ -63,16 +63,16 @@ public record Loans(byte[] row) {
         return new RowKey(Arrays.copyOfRange(row, at, at + Key.ELEMENT_PREFIX));
     }
 
-    /// All rows of a database but those that it has lent. If it has lent any, its burials stay too: some may be ranges
-    /// of a lent stream, and the sweep finds the others empty.
+    /// All rows of a database but the elements that it has lent, and their buried ranges. Other burials must go: a
+    /// command
+    /// that builds a value in pieces learns of the flush from that.
     List<DeleteRange> rowsOf(int database) {
         List<RowKey> lent = all();
         lent.removeIf(buried -> buried.database() != database);
         List<DeleteRange> ranges = new ArrayList<>(DatabaseCounts.rowsOf(database));
-        if (lent.isEmpty()) return ranges;
 
         for (RowKey buried : lent) spare(ranges, Key.elementsOf(buried, false), Key.elementsOf(buried, true));
-        spare(ranges, Key.buriedFrom(database), Key.endOfBuried(database));
+        for (RowKey buried : lent) spare(ranges, buried, Key.endOfRanges(buried));
         return ranges;
     }
 

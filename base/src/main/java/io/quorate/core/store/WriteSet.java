@@ -50,8 +50,8 @@ public record WriteSet(long time, long keyCountChange, long expiringCountChange,
         /// Deletes all rows with `from <= key < to`. In a write set, deletions of ranges come before changes to
         /// rows.
         record DeleteRange(RowKey from, RowKey to) implements Change {
-            /// True if the range begins among the elements of a generation. It ends there, too, unless its record has
-            /// flushed their database before.
+            /// True if the range begins among the elements of a generation. It ends there, too, unless its record
+            /// flushes their database.
             public boolean isOfElements() {
                 return from.kind() == RowKey.ELEMENT_SPACE && from.bytes().length >= Key.ELEMENT_PREFIX;
             }
@@ -67,7 +67,11 @@ public record WriteSet(long time, long keyCountChange, long expiringCountChange,
 
     /// True if the changes begin with the deletion of a database.
     public boolean flushes() {
-        return !changes.isEmpty() && changes.getFirst() instanceof Change.DeleteRange range && !range.isOfElements();
+        for (Change change : changes) {
+            if (!(change instanceof Change.DeleteRange range)) return false;
+            if (!range.isOfElements()) return true;
+        }
+        return false;
     }
 
     /// Size of the changed keys and values, bytes.

@@ -3,12 +3,16 @@ package io.quorate.core.command.key;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.command.CommandLimits;
 import io.quorate.core.command.CommandRunner;
 import io.quorate.core.command.Reply;
 import io.quorate.core.command.Transcript;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
 import io.quorate.core.store.RowKey;
+import io.quorate.core.store.WriteSet;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -72,6 +76,41 @@ class MovingTest {
                 named.add(Key.generationRow(Key.ofHead(row).buried(Head.decode(value))));
         });
         assertThat(named).containsAll(used);
+    }
+
+    @Test
+    void aFlushThatSparesMovedRowsHasAnUnfinishedCopyBeginAgain() {
+        var runner = new CommandRunner(CommandRunner.Where.STORE, new CommandLimits(1 << 20, 7, 1 << 20));
+        for (String line : List.of("RPUSH a" + MEMBERS, "MOVE a 1", "SELECT 2", "RPUSH source" + MEMBERS))
+            run(runner, line);
+        String elements = run(runner, "LRANGE source 0 -1");
+        int[] pieces = {0};
+        runner.between(() -> {
+            if (++pieces[0] == 3) for (String line : List.of("SELECT 0", "FLUSHDB", "SELECT 2")) run(runner, line);
+        });
+
+        run(runner, "COPY source copy DB 0");
+
+        assertThat(pieces[0]).isGreaterThan(3);
+        run(runner, "SELECT 0");
+        assertThat(run(runner, "LRANGE copy 0 -1")).isEqualTo(elements);
+        run(runner, "SELECT 1");
+        assertThat(run(runner, "LRANGE a 0 -1")).isEqualTo(elements);
+    }
+
+    /// A second flush in a transaction puts the ranges that it repeats behind the others.
+    @Test
+    void aRecordFlushesWhateverTheOrderOfItsRanges() {
+        var runner = new CommandRunner(CommandRunner.Where.STORE, 1 << 20);
+        for (String line : List.of("RPUSH a" + MEMBERS, "MOVE a 1", "FLUSHDB")) run(runner, line);
+        List<WriteSet.Change> ranges = runner.lastWrite().orElseThrow().changes().stream()
+                .filter(WriteSet.Change.DeleteRange.class::isInstance)
+                .collect(Collectors.toCollection(ArrayList::new));
+
+        for (int turn = 0; turn < ranges.size(); turn++) {
+            Collections.rotate(ranges, 1);
+            assertThat(new WriteSet(0, 0, 0, ranges).flushes()).isTrue();
+        }
     }
 
     @Test
