@@ -27,7 +27,7 @@ public record Loans(byte[] row) {
         return row.length == COUNT_MAX * BYTES;
     }
 
-    /// These loans and that of a [borrowed][Head#isBorrowed] value.
+    /// The loans after one was added for a [borrowed][Head#isBorrowed] value.
     Loans with(Key key, Head value) {
         byte[] more = Arrays.copyOf(row, row.length + BYTES);
         System.arraycopy(key.buried(value).bytes(), 0, more, row.length, Key.ELEMENT_PREFIX);
@@ -63,9 +63,8 @@ public record Loans(byte[] row) {
         return new RowKey(Arrays.copyOfRange(row, at, at + Key.ELEMENT_PREFIX));
     }
 
-    /// All rows of a database but the elements that it has lent, and their buried ranges. Other burials must go: a
-    /// command
-    /// that builds a value in pieces learns of the flush from that.
+    /// The ranges that a flush of a database deletes. Lent elements and their buried ranges are left out. Other burials
+    /// are deleted: a command that builds a value in pieces notices a flush by its missing burial.
     List<DeleteRange> rowsOf(int database) {
         List<RowKey> lent = all();
         lent.removeIf(buried -> buried.database() != database);

@@ -386,9 +386,8 @@ public final class Rows {
         return overlay.write(lsn, writeSet);
     }
 
-    /// Single elements stay in the cache until they are evicted. No request asks for them: they are buried, or only
-    /// read
-    /// in order.
+    /// Deleted elements stay in the row cache until they are evicted. No request looks them up: they are buried, or are
+    /// read only in order.
     private void forget(WriteSet.Change.DeleteRange range) {
         if (range.isOfElements()) {
             ranges.deleted(range);

@@ -76,7 +76,7 @@ public record Cuts(long last, List<Scored> ends) {
         return sink;
     }
 
-    /// These cuts and one more; null if the head would get too long.
+    /// The cuts after one more was made; null if the head would get too long.
     ///
     /// @param areSwept true if no rows of the earlier cuts are left
     @Nullable

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param due the rows of the last run that are not written yet
 public record RankRows(@Nullable Walk<Scored> source, Run gathered, List<Row> due) implements Walk<RankRows.Row> {
 
-    /// A run has the members of so many portions, so that its sorts take about ten milliseconds.
+    /// A run has the members of so many portions, which bounds the turn that sorts it.
     private static final int PORTIONS_IN_RUN = 64;
 
     /// Memory of a gathered member beside its name.
@@ -37,7 +37,7 @@ public record RankRows(@Nullable Walk<Scored> source, Run gathered, List<Row> du
         }
     };
 
-    /// One of a member's two rows. That of its name comes first.
+    /// A member's row by name, or its row in the order. The row by name is written first.
     record Row(Scored member, boolean isOfName) {}
 
     /// Gathered members. Immutable, because a piece may be repeated.

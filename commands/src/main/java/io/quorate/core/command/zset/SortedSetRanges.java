@@ -36,7 +36,7 @@ public final class SortedSetRanges {
     private static final String COST =
             "O(log(N)+M) where N is the size of the sorted set and M that of what is returned";
 
-    /// A cut reads its members in one turn, and takes those of so many. That is a tenth of the work to delete them.
+    /// Most members of a cut, in rows of a turn. A cut reads all its members in one turn.
     private static final int CUT_TURNS_MAX = 256;
 
     /// If less than this part of the removed members is left, building the set anew costs less than the sweep.

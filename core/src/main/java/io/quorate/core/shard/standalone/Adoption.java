@@ -162,9 +162,8 @@ public final class Adoption {
         /// rows. Elements come after the heads of their database, and do not name their key.
         private final SortedMap<RowKey, Integer> elsewhere = new TreeMap<>();
 
-        /// The first rows of the [Loans], which a cluster does not have. Their heads may come after them, so a second
-        /// pass
-        /// brings them to the databases of their keys.
+        /// The first rows of the [Loans], which a cluster does not have. A head may come after its lent rows, so a
+        /// second pass brings the rows to the database of their key.
         private final SortedSet<RowKey> lent = new TreeSet<>();
 
         /// The new first rows of these collections, by the former ones.
