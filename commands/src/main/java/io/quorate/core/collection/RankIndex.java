@@ -384,9 +384,7 @@ final class RankIndex {
         int wanted = Math.min(countMax, COUNTED_AT_ONCE_MAX) + 1;
         int half = sizeMax / 2;
         int size = Math.min(half, wanted - 1);
-        List<byte[]> orders = rows.range(in(ELEMENTS, before.next()), behindLevel(ELEMENTS), wanted).stream()
-                .map(element -> out(element.key()))
-                .toList();
+        List<byte[]> orders = rows.range(in(ELEMENTS, before.next()), behindLevel(ELEMENTS), wanted, RankIndex::order);
         Dealt dealt = deal(orders, size, before);
         if (orders.size() < wanted) {
             end(orders, dealt);

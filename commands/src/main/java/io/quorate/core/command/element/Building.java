@@ -137,10 +137,20 @@ public final class Building implements Continuation {
     /// @param sources keys that the collection is built from
     public static Reply inPlaceOf(
             Execution execution, CommandLimits limits, Command.Body body, List<Key> sources, Filling<?> filling) {
-        Key destination = filling.key();
+        return inPlaceOf(execution, limits, body, sources, filling.key(), filling);
+    }
+
+    /// As above, for any way to build it.
+    public static Reply inPlaceOf(
+            Execution execution,
+            CommandLimits limits,
+            Command.Body body,
+            List<Key> sources,
+            Key destination,
+            Making making) {
         List<Key> keys = new ArrayList<>(sources);
         keys.add(destination);
-        return of(execution, limits, body, new Plan(keys, destination, filling, (transaction, made) -> {
+        return of(execution, limits, body, new Plan(keys, destination, making, (transaction, made) -> {
             if (made == null) {
                 transaction.remove(destination);
                 return Reply.ZERO;

@@ -1,6 +1,9 @@
 package io.quorate.core.command.zset;
 
+import io.quorate.core.collection.Amending;
+import io.quorate.core.collection.Making;
 import io.quorate.core.collection.Members;
+import io.quorate.core.collection.RankRows;
 import io.quorate.core.collection.Ranking;
 import io.quorate.core.collection.Scored;
 import io.quorate.core.collection.Walk;
@@ -19,9 +22,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param weights factors for the scores of each source; empty if all are 1
 /// @param sources keys of sorted sets or sets, or keys that do not exist
+/// @param copied index of a source whose members a union leaves out, unless another source has them; -1 if there is
+/// none
 /// @param index index of the source that is walked through
 /// @param place place within that source
-record ScoredSelection(Kind kind, Aggregate aggregate, double[] weights, List<Key> sources, int index, long place)
+record ScoredSelection(
+        Kind kind, Aggregate aggregate, double[] weights, List<Key> sources, int copied, int index, long place)
         implements Walk<Scored> {
     /// How several sorted sets are combined.
     enum Kind {
@@ -91,7 +97,7 @@ record ScoredSelection(Kind kind, Aggregate aggregate, double[] weights, List<Ke
             if (count < smallestCount) smallest = i;
             smallestCount = Math.min(count, smallestCount);
         }
-        return new ScoredSelection(kind, aggregate, weights, sources, smallest, 0);
+        return new ScoredSelection(kind, aggregate, weights, sources, -1, smallest, 0);
     }
 
     @Override
@@ -100,8 +106,33 @@ record ScoredSelection(Kind kind, Aggregate aggregate, double[] weights, List<Ke
                 Source.of(transaction, sources.get(index)).from.apply(place, countMax);
         List<Scored> selected = selected(transaction, portion.members());
         if (portion.next() != 0) return new Portion<>(selected, at(index, portion.next()));
-        boolean isLast = kind != Kind.UNION || index + 1 == sources.size();
-        return new Portion<>(selected, isLast ? null : at(index + 1, 0));
+        return new Portion<>(selected, kind == Kind.UNION ? fromSource(index + 1) : null);
+    }
+
+    private @Nullable ScoredSelection fromSource(int first) {
+        int next = first == copied ? first + 1 : first;
+        return next < sources.size() ? at(next, 0) : null;
+    }
+
+    /// The work of storing the members under a key. It copies a source that makes up nearly all of the result.
+    Making making(Transaction transaction, Key destination) {
+        boolean mayCopy = kind != Kind.INTER && !transaction.spansPartitions() && !transaction.hasFeed(destination);
+        if (!mayCopy) return RankRows.filling(destination, this);
+        long[] counts = sources.stream()
+                .mapToLong(key -> Source.of(transaction, key).count())
+                .toArray();
+        int large = 0;
+        for (int i = 1; kind == Kind.UNION && i < counts.length; i++) if (counts[i] > counts[large]) large = i;
+        Key key = sources.get(large);
+        Head head = transaction.head(key);
+        if (head == null
+                || weighted(1, large) != 1
+                || !Amending.pays(transaction, key, head, Arrays.stream(counts).sum() - counts[large]))
+            return RankRows.filling(destination, this);
+        ScoredSelection changes = kind == Kind.UNION
+                ? new ScoredSelection(kind, aggregate, weights, sources, large, 0, 0)
+                : new ScoredSelection(Kind.UNION, aggregate, weights, sources.subList(1, sources.size()), -1, 0, 0);
+        return Amending.of(key, head, destination, changes.fromSource(0), kind == Kind.DIFF);
     }
 
     /// The sources whose members are all read.
@@ -110,7 +141,7 @@ record ScoredSelection(Kind kind, Aggregate aggregate, double[] weights, List<Ke
     }
 
     private ScoredSelection at(int newIndex, long newPlace) {
-        return new ScoredSelection(kind, aggregate, weights, sources, newIndex, newPlace);
+        return new ScoredSelection(kind, aggregate, weights, sources, copied, newIndex, newPlace);
     }
 
     /// The members that are selected, and were not returned with an earlier source, with their combined scores. Each
@@ -128,7 +159,7 @@ record ScoredSelection(Kind kind, Aggregate aggregate, double[] weights, List<Ke
                 Double other = scores == null ? null : scores[i];
                 boolean isThere = scores == null || other != null;
                 boolean isLeftOut = switch (kind) {
-                    case UNION -> isThere && source < index;
+                    case UNION -> isThere && source < index && source != copied;
                     case INTER -> !isThere;
                     case DIFF -> isThere && source > 0;
                 };

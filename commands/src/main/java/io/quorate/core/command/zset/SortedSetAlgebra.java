@@ -9,8 +9,7 @@ import static io.quorate.core.command.KeyRange.Use.OW;
 import static io.quorate.core.command.KeyRange.Use.RO;
 import static io.quorate.core.command.KeyRange.Use.UPDATE;
 
-import io.quorate.core.collection.Filling;
-import io.quorate.core.collection.RankRows;
+import io.quorate.core.collection.Making;
 import io.quorate.core.collection.Scored;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.CommandLimits;
@@ -144,8 +143,9 @@ public final class SortedSetAlgebra {
         @Override
         public Reply execute(Execution execution) {
             ScoredSelection members = new SortedSetAlgebra(execution, kind, name, 2).selection(false);
-            Filling<?> filling = RankRows.filling(execution.key(1), members);
-            return Building.inPlaceOf(execution, limits, this, members.sources(), filling);
+            Key destination = execution.key(1);
+            Making making = members.making(execution.transaction(), destination);
+            return Building.inPlaceOf(execution, limits, this, members.sources(), destination, making);
         }
     }
 
