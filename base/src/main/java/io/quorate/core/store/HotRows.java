@@ -3,12 +3,12 @@ package io.quorate.core.store;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Data about single rows that are read again and again: a long value, which the [RowCache] would copy for each read,
-/// and a number that is derived from a key's value.
+/// Data about single rows that are read again and again: a long value or the head of a key, which the [RowCache] would
+/// search and copy for each read, and a number that is derived from a key's value.
 ///
-/// Each row has one place, where another row replaces it. A write to the row empties the place.
+/// Each row has one place, where another row replaces it. A write replaces a short head, and else empties the place.
 final class HotRows {
-    /// Shortest value that is kept: a shorter one is copied in less time than a request takes.
+    /// Shortest value that counts as long. Of shorter ones only heads are kept, which every command reads.
     static final int VALUE_BYTES_MIN = 4_096;
 
     /// Reads of a row in a row, among those of its place, from which on its value is kept. Values that are kept only
@@ -37,6 +37,9 @@ final class HotRows {
     private final @Nullable Entry[] entries = new Entry[PLACES];
     private final Repeats reads = new Repeats(PLACES);
 
+    /// The reads of short heads. They are so many that they would hide those of long values.
+    private final Repeats shortReads = new Repeats(PLACES);
+
     /// Memory of the values.
     private long bytes;
 
@@ -59,13 +62,23 @@ final class HotRows {
 
     /// Learns that the newest version of a row was copied for a read.
     void copied(int partition, Version version) {
+        RowKey key = version.key;
+        boolean isShort = version.value().length < VALUE_BYTES_MIN;
+        if (isShort && key.kind() != RowKey.HEAD_SPACE) return;
+        if ((isShort ? shortReads : reads).count(key.hashCode()) >= READS_MIN) keep(partition, version);
+    }
+
+    private void keep(int partition, Version version) {
         int length = version.value().length;
-        if (length < VALUE_BYTES_MIN || length > bytesMax || !fits(version.key)) return;
-        if (reads.count(version.key.hashCode()) < READS_MIN) return;
+        if (length > bytesMax || bytesMax == 0 || !fits(version.key)) return;
+        Entry other = entries[placeOf(version.key)];
+        boolean hasLongValue =
+                other != null && other.version != null && other.version.value().length >= VALUE_BYTES_MIN;
+        if (length < VALUE_BYTES_MIN && (hasLongValue || bytes + length > bytesMax)) return;
         for (; bytes + length > bytesMax; hand = (hand + 1) % PLACES) empty(hand);
         Entry entry = entryOf(partition, version.key);
         if (entry.version != null) return;
-        entry.version = version;
+        entry.version = new Version(version.key, version.value(), version.lsn); // without the records that it came from
         bytes += length;
     }
 
@@ -80,10 +93,25 @@ final class HotRows {
     }
 
     /// Learns of a write to a row, in any partition.
-    void forget(RowKey key) {
-        if (isEmpty) return;
-        Entry entry = entries[placeOf(key)];
-        if (entry != null && entry.key.hashCode() == key.hashCode()) empty(placeOf(key));
+    void wrote(int partition, Version version) {
+        RowKey key = version.key;
+        Entry entry = isEmpty ? null : entries[placeOf(key)];
+        if (entry == null || entry.key.hashCode() != key.hashCode()) return;
+        int length = version.value().length;
+        long more = entry.version == null ? 0 : length - entry.version.value().length;
+        boolean stays = entry.version != null
+                && key.kind() == RowKey.HEAD_SPACE
+                && length < VALUE_BYTES_MIN
+                && bytes + more <= bytesMax
+                && entry.partition == partition
+                && entry.key.equals(key);
+        if (!stays) {
+            empty(placeOf(key));
+            return;
+        }
+        entry.version = version;
+        entry.derived = UNKNOWN;
+        bytes += more;
     }
 
     void clear() {

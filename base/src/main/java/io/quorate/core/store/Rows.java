@@ -366,9 +366,9 @@ public final class Rows {
                     RangeSet.Written written = isFollowed ? ranges.wrote(row) : RangeSet.Written.OUTSIDE;
                     if (written == RangeSet.Written.ONLY_HERE) continue;
 
-                    hot.forget(row.key());
-                    if (!isCached(row.key())) continue;
                     var version = new Version(row.key(), row.newValue(), lsn);
+                    hot.wrote(partition, version);
+                    if (!isCached(row.key())) continue;
                     // The rows of a large record would evict the rows that are in use.
                     if (isLarge || written == RangeSet.Written.INSIDE || isSweeping && version.isAbsent())
                         cache.remove(partition, version.key);

@@ -70,6 +70,20 @@ class HotRowsTest {
         assertThat(transaction().derived(KEY.head(), () -> 7)).isOne();
     }
 
+    @Test
+    void aShortHeadThatIsReadOftenFollowsItsWritesWithoutACopy() {
+        write(new WriteSet.Change.Put(KEY.head(), Head.string(new byte[] {1}).row()));
+        heat(1);
+        byte[] row = Head.string(new byte[] {2}).row();
+        write(new WriteSet.Change.Put(KEY.head(), row));
+        assertThat(Objects.requireNonNull(transaction().head(KEY)).row()).isSameAs(row);
+        assertThat(derivedIn(transaction())).isEqualTo(2);
+        assertThat(markIn(Transaction.reading(rows, Fetched.NOTHING, 1, 1, Rules.ALL)))
+                .isOne();
+        rows.cutAfter(1);
+        assertThat(markIn(transaction())).isOne();
+    }
+
     @ParameterizedTest
     @EnumSource
     void nothingOutlivesItsRow(Loss loss) {
