@@ -5,7 +5,6 @@ import io.quorate.core.shard.request.ScriptSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,12 +19,14 @@ public final class ScriptCache {
     /// As in Redis 7.4.
     static final int EVALUATED_MAX = 500;
 
-    private final Map<String, Script> byHash = new LinkedHashMap<>();
-    /// Scripts that only `EVAL` has sent, by their sources, which saves hashing them again. The least recently used is
-    /// the first.
-    private final Map<Text, Script> evaluated = new LinkedHashMap<>(EVALUATED_MAX * 2, 0.75f, true);
-    /// The other scripts, by their sources.
-    private final Map<Text, Script> loaded = new LinkedHashMap<>();
+    /// All scripts by their sources, which saves hashing them again.
+    private final Map<Text, Script> bySource = new LinkedHashMap<>();
+
+    /// Scripts that only `EVAL` has sent, by their hashes. The least recently used is the first.
+    private final SequencedMap<String, Script> evaluated = new LinkedHashMap<>(EVALUATED_MAX * 2, 0.75f, true);
+
+    /// The other scripts, by their hashes.
+    private final Map<String, Script> loaded = new LinkedHashMap<>();
 
     /// Compiled scripts that requests have brought, by their hashes, the least recently used first. Other requests do
     /// not find them, or one that is under way would undo `SCRIPT FLUSH`.
@@ -70,22 +71,20 @@ public final class ScriptCache {
     /// The script with a source; null if it is unknown.
     @Nullable
     Script withSource(byte[] source) {
-        Text text = new Text(source);
-        Script script = evaluated.get(text);
-        return script != null ? script : loaded.get(text);
+        Script script = bySource.get(new Text(source));
+        return script == null ? null : withHash(script.hash());
     }
 
     /// The script with a hash; null if it is unknown.
     @Nullable
     Script withHash(String hash) {
-        Script script = byHash.get(hash);
-        if (script != null) evaluated.get(new Text(script.source())); // counts as a use
-        return script;
+        Script script = loaded.get(hash);
+        return script != null ? script : evaluated.get(hash);
     }
 
     /// Number of scripts.
     public int count() {
-        return byHash.size();
+        return bySource.size();
     }
 
     /// Keeps a script that `EVAL` has sent.
@@ -93,14 +92,12 @@ public final class ScriptCache {
     /// @return the scripts that had to go
     List<Script> addEvaluated(Script script, long bytesMax) {
         evaluatedBytes += script.bytes();
-        byHash.put(script.hash(), script);
-        evaluated.put(new Text(script.source()), script);
+        bySource.put(new Text(script.source()), script);
+        evaluated.put(script.hash(), script);
         List<Script> gone = new ArrayList<>();
-        Iterator<Script> oldest = evaluated.values().iterator();
         while (isOverfull(evaluated.size(), evaluatedBytes, bytesMax)) {
-            Script last = oldest.next();
-            oldest.remove();
-            byHash.remove(last.hash());
+            Script last = evaluated.sequencedValues().removeFirst();
+            bySource.remove(new Text(last.source()));
             evaluatedBytes -= last.bytes();
             gone.add(last);
         }
@@ -111,17 +108,16 @@ public final class ScriptCache {
     ///
     /// @throws Refusal if such scripts would need more than so many bytes
     void checkRoomFor(Script script, long bytesMax) {
-        if (loadedBytes + script.bytes() <= bytesMax || loaded.containsKey(new Text(script.source()))) return;
+        if (loadedBytes + script.bytes() <= bytesMax || loaded.containsKey(script.hash())) return;
         throw new Refusal("ERR the scripts of SCRIPT LOAD may take at most " + bytesMax + " bytes: use EVAL, remove"
                 + " them with SCRIPT FLUSH, or raise scripts.memory-bytes");
     }
 
     /// Keeps a script until all are forgotten.
     public void addLoaded(Script script) {
-        Text source = new Text(script.source());
-        if (evaluated.remove(source) != null) evaluatedBytes -= script.bytes();
-        if (loaded.put(source, script) == null) loadedBytes += script.bytes();
-        byHash.put(script.hash(), script);
+        if (evaluated.remove(script.hash()) != null) evaluatedBytes -= script.bytes();
+        if (loaded.put(script.hash(), script) == null) loadedBytes += script.bytes();
+        bySource.put(new Text(script.source()), script);
     }
 
     /// The scripts that stay until all are forgotten.
@@ -133,11 +129,11 @@ public final class ScriptCache {
     ///
     /// @return those that were known
     Collection<Script> clear() {
-        List<Script> all = new ArrayList<>(byHash.values());
+        List<Script> all = new ArrayList<>(bySource.values());
         all.addAll(brought.values());
         brought.clear();
         sent.clear();
-        byHash.clear();
+        bySource.clear();
         evaluated.clear();
         loaded.clear();
         evaluatedBytes = 0;

@@ -191,7 +191,7 @@ public record ScriptCommands(Surroundings node, Interpreter interpreter, ScriptC
     }
 
     private Reply evalHash(Execution execution, boolean isReadOnly) {
-        String hash = Script.hashIn(execution.argument(1));
+        String hash = cache.sent().hashIn(execution.argument(1));
         if (hash.isEmpty()) throw noScript();
         int keyCount = keyCount(execution);
         @Nullable Script script = find(execution, hash);

@@ -48,6 +48,11 @@ public final class SentScripts implements ScriptKeeper {
     private final HeldScripts held = new HeldScripts();
     private long flushCount;
 
+    /// The last argument of [#hashIn], and its result.
+    private byte[] lastArgument = {};
+
+    private String lastHash = "";
+
     SentScripts(ScriptCache cache) {
         this.cache = cache;
     }
@@ -85,6 +90,10 @@ public final class SentScripts implements ScriptKeeper {
         Connection connection = request.connection();
         boolean isQueued = MultiState.isOpen(connection) && !request.isExec();
         if (connection.isNode() || isQueued || request.find(HAS_SOUGHT) != null) return false;
+        // Most requests name one script, and have it.
+        if (!request.isExec()
+                && request.scripts().size()
+                        == hashesOf(request.command(), request.arguments()).size()) return false;
         Set<String> lacking = new LinkedHashSet<>(0);
         for (Invocation part : MultiState.partsOf(request)) {
             for (byte[] argument : hashesOf(part.command(), part.arguments())) {
@@ -105,9 +114,19 @@ public final class SentScripts implements ScriptKeeper {
         };
     }
 
+    /// As [Script#hashIn]. A request asks several times, and most name the same script as the one before.
+    String hashIn(byte[] argument) {
+        if (Arrays.equals(argument, lastArgument)) return lastHash;
+        String hash = Script.hashIn(argument);
+        if (hash.isEmpty()) return hash;
+        lastArgument = argument;
+        lastHash = hash;
+        return hash;
+    }
+
     /// A connection also holds the scripts that it has found in the cache: it may rely on `SCRIPT EXISTS`.
     private void name(long connection, byte[] argument, List<ScriptSource> named) {
-        String hash = Script.hashIn(argument);
+        String hash = hashIn(argument);
         ScriptSource source = held.find(connection, hash);
         ScriptSource known = source == null ? known(hash) : null;
         if (known != null) source = held.hold(connection, known);

@@ -153,10 +153,14 @@ final class Conversions {
         return new Conversions(lua, run).replyOf(value, 0);
     }
 
+    @SuppressWarnings("ReferenceEquality") // the very string that a command has given
     private Reply replyOf(@Nullable Object value, int depth) {
         if (depth == DEPTH_MAX) return Reply.error("ERR reached lua stack limit");
         take(value instanceof LuaString string ? string.length() : 0);
         return switch (value) {
+            // A string that is passed on may be a copy. The store's own bytes take no memory while they wait for the
+            // socket.
+            case LuaString string when string == run.lastValue && run.lastReply instanceof Reply.Bulk -> run.lastReply;
             case LuaString string -> Reply.bulk(string.array());
             case Double number -> Reply.integer(Numerals.toLong(number));
             case Boolean truth -> run.protocol > 2 ? new Reply.Bool(truth) : truth ? Reply.ONE : Reply.NULL;

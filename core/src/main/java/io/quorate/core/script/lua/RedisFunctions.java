@@ -97,6 +97,8 @@ final class RedisFunctions {
         Reply reply = run.calls.call(arguments);
         Object value = Conversions.valueOf(lua, reply, run.protocol > 2);
         if (raises && reply instanceof Reply.Error) throw new LuaError(value);
+        run.lastValue = value;
+        run.lastReply = reply;
         return call.result(value);
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.core.script.lua;
 
+import io.quorate.core.command.Reply;
 import io.quorate.core.lua.Lua;
 import io.quorate.core.script.Calls;
 import io.quorate.core.store.TooLargeException;
@@ -19,6 +20,12 @@ final class Run {
     /// The functions that the code of a library has registered; null in any other run.
     @Nullable
     Registration registration;
+
+    /// The value that the last command has given to the script, and the reply that it was made of.
+    @Nullable
+    Object lastValue;
+
+    Reply lastReply = Reply.NULL;
 
     Run(Calls calls, ScriptHost host, ScriptBounds bounds) {
         this.calls = calls;

@@ -37,10 +37,10 @@ final class Sandbox {
         Table registering = RedisFunctions.forLoading(lua);
         Table loading = new Exports(lua).value("redis", registering).table();
         for (Table table : List.of(globals, registering, loading)) table.setMetatable(lua, strict);
-        SCRIPTS = new Exports(lua, globals.copy(lua))
-                .value("KEYS", false)
-                .value("ARGV", false)
-                .table();
+        SCRIPTS = globals.copy(lua);
+        // A table finds the very same strings without comparing their bytes.
+        SCRIPTS.set(lua, KEYS, false);
+        SCRIPTS.set(lua, ARGV, false);
         Lua.share(globals, loading, SCRIPTS, libraries.stringMetatable());
         FUNCTIONS = new Lua.Environment(globals, libraries.stringMetatable());
         LOADING = new Lua.Environment(loading, libraries.stringMetatable());
