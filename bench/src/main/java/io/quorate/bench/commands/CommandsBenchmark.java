@@ -264,8 +264,11 @@ public final class CommandsBenchmark implements Benchmark {
             if (tenth != null) tenth.warmUp(window);
             // The row before, and the copies for this one, leave work in the background. So does code that is new.
             Calm.awaitBriefly(servers.values().stream().flatMap(List::stream).toList());
+            // A single request of a slow row leaves its store as much work as a long window does.
+            boolean isSlow = probes.compareTo(CALM_WINDOW) >= 0;
             Rounds.Window<Map.Entry<String, Trial>, Sample, IOException> turn = (side, _) -> {
                 if (window.compareTo(CALM_WINDOW) >= 0) Calm.await(serversBeside(side.getKey()));
+                else if (isSlow) Calm.awaitBriefly(serversBeside(side.getKey()));
                 return side.getValue().window(window);
             };
             List<Reading> readings = new ArrayList<>();
@@ -274,6 +277,11 @@ public final class CommandsBenchmark implements Benchmark {
             rounds.alternate(trials.entrySet(), turn, Sample::value)
                     .forEach((side, samples) ->
                             readings.add(new Reading(row.name(), side.getKey(), Reading.RATE, samples)));
+            // Kvrocks has races, and is stricter than Redis about the IDs of streams. Its errors are no fault of the
+            // row.
+            if (readings.removeIf(reading ->
+                    reading.store().equals(KVROCKS) && !reading.errors().isEmpty()))
+                runner.note(KVROCKS + " has answered with errors, and is not compared: " + row.name());
             return new Result(row, readings);
         } catch (IOException failure) {
             runner.fail(row.name() + ": " + failure.getMessage());

@@ -22,6 +22,10 @@ final class Trial implements AutoCloseable {
     /// Most that a batch exceeds the one before it, whose time may have been too short to tell much.
     private static final int GROWTH_MAX = 16;
 
+    /// Requests that share a batch even if their copies take longer than a window. A single one would only time a sync,
+    /// beside a store with quick copies whose requests share theirs.
+    private static final int SHARING_MIN = 4;
+
     /// The JVM optimizes a method after some 15,000 calls, and later if its compiler is busy.
     private static final int WARM_UP_REQUESTS = 40_000;
     private static final long WARM_UP_NANOS_MAX = 500_000_000;
@@ -129,7 +133,9 @@ final class Trial implements AutoCloseable {
         if (copies != null && row.size() > Originals.SMALL) began += rest();
         Duration time = timed.run(next, count);
         if (copies != null && removal != null) removal.run(next, count);
-        long fitting = Math.clamp(count * window.toNanos() / (System.nanoTime() - began), 1, countMax());
+        long least = Math.clamp(count * window.toNanos() / time.toNanos(), 1, SHARING_MIN);
+        long fitting = Math.clamp(
+                count * window.toNanos() / (System.nanoTime() - began), Math.min(least, countMax()), countMax());
         uses += count;
         // Fresh copies get new names, because Kvrocks revives the elements of a deleted copy in its successor. Each of
         // their batches begins at the same element, so that all stores remove ranges of the same length.
