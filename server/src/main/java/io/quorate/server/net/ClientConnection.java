@@ -198,6 +198,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         if (!isInputWaiting) return;
         isInputWaiting = false;
         readOn(null);
+        if (context != null && isAnswered()) outlet.encodeEarly(context);
     }
 
     /// Passes requests on until all input is used or too much is in progress.

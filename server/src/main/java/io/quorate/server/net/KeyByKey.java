@@ -1,5 +1,6 @@
 package io.quorate.server.net;
 
+import io.quorate.core.command.Execution;
 import io.quorate.core.table.TableName;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -65,11 +66,11 @@ public final class KeyByKey {
 
     /// True for `SESSION`, which a library that carries session tokens sends behind each request.
     private static boolean isSession(byte[][] request) {
-        return request.length == 1 && new String(request[0], StandardCharsets.ISO_8859_1).equalsIgnoreCase("SESSION");
+        return request.length == 1 && Execution.says(request[0], "SESSION");
     }
 
     private static boolean isGet(byte[] name) {
-        return name.length == 3 && (name[0] | ' ') == 'g' && (name[1] | ' ') == 'e' && (name[2] | ' ') == 't';
+        return Execution.says(name, "GET");
     }
 
     private void note(byte[] key, String address) {

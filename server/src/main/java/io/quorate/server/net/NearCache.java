@@ -3,6 +3,7 @@ package io.quorate.server.net;
 import io.quorate.core.acl.Account;
 import io.quorate.core.clients.Redirections;
 import io.quorate.core.command.Command;
+import io.quorate.core.command.Execution;
 import io.quorate.core.command.Reply;
 import io.quorate.core.shard.Shard;
 import io.quorate.core.shard.multi.MultiState;
@@ -108,16 +109,13 @@ public final class NearCache implements Tracker.Inbox {
 
     /// Passes a request of the client to the shard.
     void carryOut(byte[][] request) {
-        if (request.length > 2 && is(request[0], "client") && is(request[1], "tracking")) hasAsked = true;
+        if (request.length > 2 && Execution.says(request[0], "CLIENT") && Execution.says(request[1], "TRACKING"))
+            hasAsked = true;
         if (hasAsked) {
             Command command = shard.commands().find(request[0]);
             isUnsettled = command == null || command.keys().isEmpty() || MultiState.isOpen(connection);
         }
         tracking().receive(shard, connection, tracker, request);
-    }
-
-    private static boolean is(byte[] word, String name) {
-        return word.length == name.length() && name.equalsIgnoreCase(new String(word, StandardCharsets.ISO_8859_1));
     }
 
     // ---- Messages ----

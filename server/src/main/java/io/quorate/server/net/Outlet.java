@@ -37,8 +37,10 @@ final class Outlet {
 
     private final Consumer<RuntimeException> failed;
 
-    /// A piece that the disk had no room for. It is sent after the file and before the replies in memory.
-    private @Nullable ByteBuf leftOver;
+    /// A piece that was encoded early, or that the disk had no room for. It is sent after the file and before the
+    /// replies
+    /// in memory.
+    private @Nullable ByteBuf encoded;
     /// True if a piece is queued for the file, or is being written to or read from it.
     private boolean isMoving;
 
@@ -114,7 +116,7 @@ final class Outlet {
 
     /// True if replies in memory can still go to the file.
     boolean mayOverflow() {
-        return leftOver == null && file.hasRoom();
+        return encoded == null && file.hasRoom();
     }
 
     /// True if everything is written to the socket.
@@ -129,7 +131,7 @@ final class Outlet {
 
     /// True if the replies in memory are next.
     private boolean isBehindFile() {
-        return !isMoving && leftOver == null && file.waitingBytes() == 0;
+        return !isMoving && encoded == null && file.waitingBytes() == 0;
     }
 
     /// True if a piece is moving to or from the file, so that nothing else may be written before it.
@@ -164,19 +166,33 @@ final class Outlet {
         takenCount++;
         isStuck = false;
         if (isMoving) return;
-        ByteBuf left = leftOver;
+        ByteBuf left = encoded;
         if (file.waitingBytes() > 0) {
             move(() -> read(ctx));
         } else if (left != null) {
-            leftOver = null;
+            encoded = null;
             write(ctx, left);
         } else if (maySendDirectly && encoder.unreadBytes() <= DirectSend.BYTES_MAX) {
             writeDirectly(ctx);
         } else {
-            int bytes = writeBytes(ctx, WRITE_BYTES);
-            ByteBuf out = ctx.alloc().directBuffer((int) Math.min(encoder.unreadBytes(), bytes));
-            if (encode(out, bytes - HEADER_BYTES)) write(ctx, out);
+            ByteBuf out = nextPiece(ctx);
+            if (out != null) write(ctx, out);
         }
+    }
+
+    /// Encodes long replies before the end of the turn, by which they would have left the processor's cache. They are
+    /// sent with those of all other clients, so that a client's thread is woken once for many sockets.
+    void encodeEarly(ChannelHandlerContext ctx) {
+        if (encoder.unreadBytes() > DirectSend.BYTES_MAX
+                && isBehindFile()
+                && ctx.channel().isWritable()) encoded = nextPiece(ctx);
+    }
+
+    /// @return null after a bug
+    private @Nullable ByteBuf nextPiece(ChannelHandlerContext ctx) {
+        int bytes = writeBytes(ctx, WRITE_BYTES);
+        ByteBuf out = ctx.alloc().directBuffer((int) Math.min(encoder.unreadBytes(), bytes));
+        return encode(out, bytes - HEADER_BYTES) ? out : null;
     }
 
     /// Size of the next write. What a socket does not take stays in memory outside the heap, so the writes of all
@@ -260,7 +276,7 @@ final class Outlet {
         }
         file.append(out, left -> {
             if (isGone && left != null) left.release();
-            else leftOver = left;
+            else encoded = left;
             moved();
         });
     }
@@ -289,7 +305,7 @@ final class Outlet {
         isGone = true;
         encoder.drop();
         file.close();
-        if (leftOver != null) leftOver.release();
-        leftOver = null;
+        if (encoded != null) encoded.release();
+        encoded = null;
     }
 }
