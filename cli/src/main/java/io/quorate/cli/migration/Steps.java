@@ -9,6 +9,7 @@ import io.quorate.core.command.catalog.DataCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -92,8 +93,7 @@ final class Steps {
         if (command == null || !command.accepts(arguments.length)) return List.of(words.get(1));
         return command.keys().stream()
                 .filter(range -> !range.usesIn(arguments).contains(KeyRange.Use.RO))
-                .flatMap(range -> range.placesIn(arguments).stream())
-                .map(words::get)
+                .flatMap(range -> Arrays.stream(range.placesIn(arguments)).mapToObj(words::get))
                 .toList();
     }
 

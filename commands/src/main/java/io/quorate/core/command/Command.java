@@ -3,6 +3,7 @@ package io.quorate.core.command;
 import io.quorate.core.command.Leaderless.Reason;
 import io.quorate.core.command.Leaderless.Way;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -113,7 +114,9 @@ public record Command(
         /// Is noted in the audit log without being in `@admin`: it changes a whole database or its code.
         AUDITED,
         /// Allowed for a client that has subscriptions and speaks RESP2.
-        FOR_SUBSCRIBERS
+        FOR_SUBSCRIBERS,
+        /// Uses nothing but its connection, and has a short reply. So it needs neither a transaction nor a commit.
+        CONNECTION_ONLY
     }
 
     /// ACL categories, in the order in which `COMMAND` prints them.
@@ -253,11 +256,14 @@ public record Command(
     public int[] keyPlaces(byte[][] arguments) {
         if (keys.size() == 1 && keys.getFirst().isOneKey())
             return new int[] {keys.getFirst().first()};
-        List<Integer> places = new ArrayList<>();
-        for (KeyRange range : keys) range.addPlaces(arguments, places);
-        int[] found = new int[places.size()];
-        for (int i = 0; i < found.length; i++) found[i] = places.get(i);
-        return found;
+        if (keys.size() == 1) return keys.getFirst().placesIn(arguments);
+        int[] all = {};
+        for (KeyRange range : keys) {
+            int[] more = range.placesIn(arguments);
+            all = Arrays.copyOf(all, all.length + more.length);
+            System.arraycopy(more, 0, all, all.length - more.length, more.length);
+        }
+        return all;
     }
 
     /// The keys of a request.

@@ -49,7 +49,11 @@ public final class Execution {
     private boolean isShared;
     private boolean heedsQuotas = true;
     private PartObserver partObserver = PartObserver.NONE;
-    private @Nullable List<Runnable> effects;
+
+    /// Most runs have at most one effect, and need no list.
+    private @Nullable Runnable firstEffect;
+
+    private @Nullable List<Runnable> laterEffects;
     private @Nullable Runnable earlyEffect;
     private final long seed;
     private long randomState;
@@ -116,7 +120,7 @@ public final class Execution {
     /// Prepares another run of this part, with the same random numbers: others could miss other rows, without end.
     public void rewind() {
         randomState = seed;
-        effects = null;
+        dropEffects();
     }
 
     /// Lets the command add data to a full table.
@@ -382,8 +386,12 @@ public final class Execution {
 
     /// Defers an effect on the caller until the run is known not to be repeated.
     public void effect(Runnable effect) {
-        if (effects == null) effects = new ArrayList<>(1);
-        effects.add(effect);
+        if (firstEffect == null) {
+            firstEffect = effect;
+            return;
+        }
+        if (laterEffects == null) laterEffects = new ArrayList<>();
+        laterEffects.add(effect);
     }
 
     /// The reply to work that begins as an [#effect], and completes that reply in the end.
@@ -436,15 +444,21 @@ public final class Execution {
 
     /// Runs the deferred effects. The shard calls this once, for the run that counts.
     public void takeEffect() {
-        if (effects == null) return;
-        for (Runnable effect : effects) effect.run();
-        effects = null;
+        if (firstEffect == null) return;
+        firstEffect.run();
+        if (laterEffects != null) for (Runnable effect : laterEffects) effect.run();
+        dropEffects();
+    }
+
+    private void dropEffects() {
+        firstEffect = null;
+        laterEffects = null;
     }
 
     /// Discards all writes and effects of the run.
     public void takeBack() {
         transaction.refuse();
-        effects = null;
+        dropEffects();
         earlyEffect = null;
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.core.command;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -29,6 +28,8 @@ public record KeyRange(
         String notes,
         Search search,
         Optional<Function<byte[][], Set<Use>>> usesOf) {
+    private static final int[] NOWHERE = {};
+
     /// How keys are found.
     public sealed interface Search {
         /// The keys are at the places given by `first`, `last` and `step`.
@@ -165,41 +166,37 @@ public record KeyRange(
         return usesOf.isEmpty() ? uses : usesOf.get().apply(arguments);
     }
 
-    /// Places of the keys in a request: see [#addPlaces].
-    public List<Integer> placesIn(byte[][] arguments) {
-        List<Integer> places = new ArrayList<>();
-        addPlaces(arguments, places);
-        return places;
-    }
-
-    /// Adds the places of the keys in a request to a list. Adds none if the arguments are invalid: the command then
-    /// refuses them.
-    void addPlaces(byte[][] arguments, List<Integer> places) {
-        switch (search) {
-            case Search.Regular _ -> {
-                int end = last < 0 ? arguments.length + last : last;
-                for (int place = first; place <= end; place += step) places.add(place);
-            }
+    /// The places of the keys in a request. None if the arguments are invalid: the command then refuses them.
+    public int[] placesIn(byte[][] arguments) {
+        return switch (search) {
+            case Search.Regular _ ->
+                places(first, Math.floorDiv((last < 0 ? arguments.length + last : last) - first, step) + 1, step);
             case Search.Counted(int countPlace) -> {
-                if (countPlace >= arguments.length) return;
+                if (countPlace >= arguments.length) yield NOWHERE;
                 byte[] count = arguments[countPlace];
-                if (!Numbers.isInteger(count, 0, count.length)) return;
+                if (!Numbers.isInteger(count, 0, count.length)) yield NOWHERE;
                 long keyCount = Numbers.integer(count, 0, count.length);
-                if (keyCount < 0 || keyCount > (arguments.length - first) / step) return;
-                for (int place = first; place < first + keyCount * step; place += step) places.add(place);
+                yield keyCount < 0 || keyCount > (arguments.length - first) / step
+                        ? NOWHERE
+                        : places(first, (int) keyCount, step);
             }
             case Search.Keyword(String word, int from, int part) -> {
                 int at = from;
                 while (at < arguments.length && !Execution.says(arguments[at], word)) at++;
                 int behind = arguments.length - at - 1;
-                int count = part == 0 ? Math.min(1, behind) : behind / part;
-                for (int i = 1; i <= count; i++) places.add(at + i);
+                yield places(at + 1, part == 0 ? Math.min(1, behind) : behind / part, 1);
             }
             case Search.Behind(String option) -> {
                 List<Integer> found = SortOptions.placesBehind(option, arguments);
-                if (!found.isEmpty()) places.add(found.getLast()); // the last one counts
+                yield found.isEmpty() ? NOWHERE : new int[] {found.getLast()}; // the last one counts
             }
-            case Search.Formed _ -> {}
-        }
+            case Search.Formed _ -> NOWHERE;
+        };
+    }
+
+    private static int[] places(int from, int count, int distance) {
+        int[] places = new int[Math.max(0, count)];
+        for (int i = 0; i < count; i++) places[i] = from + i * distance;
+        return places;
     }
 }

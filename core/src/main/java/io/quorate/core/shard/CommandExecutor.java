@@ -15,8 +15,11 @@ import io.quorate.core.shard.request.ShardContext;
 import io.quorate.core.shard.request.Verdict;
 import io.quorate.core.shard.request.WaitReason;
 import io.quorate.core.shard.script.LongScript;
+import io.quorate.core.store.Fetched;
 import io.quorate.core.store.NotResidentException;
+import io.quorate.core.store.Rows;
 import io.quorate.core.store.TooLargeException;
+import io.quorate.core.store.Transaction;
 import org.jspecify.annotations.Nullable;
 
 /// The stage *execute*: has a request's command run, and decides what follows if the run ends without a reply.
@@ -38,6 +41,7 @@ final class CommandExecutor {
 
     private final PartObserver inTurn;
     private final PartObserver aside;
+    private final Transaction withoutRows;
 
     CommandExecutor(
             ShardContext shard,
@@ -51,6 +55,7 @@ final class CommandExecutor {
         executions = new Executions(shard, features, this::prebuiltOf);
         rows = new RowWaits(shard, features.replyRoom, new LookAhead(features.parser, router));
         this.committer = committer;
+        withoutRows = Transaction.reading(Rows.remote(0, 0, shard.rules()), Fetched.NOTHING, 0, 0, shard.rules());
         longScript = features.longScript;
         inTurn = new RunParts(shard.env(), observer, longScript::begins);
         aside = new RunParts(shard.env(), observer, longScript::runs);
@@ -67,6 +72,19 @@ final class CommandExecutor {
         if (ended != null) return runAndCommit(request, ended.execution(), ended, ended.beganNanos());
         long beganNanos = shard.env().monotonicNanos();
         return runAndCommit(request, executions.begin(request, inTurn), null, beganNanos);
+    }
+
+    /// Runs and answers a command that is [Command.Trait#CONNECTION_ONLY].
+    void answerAtOnce(Request request) {
+        long beganNanos = shard.env().monotonicNanos();
+        var execution = new Execution(request.arguments(), withoutRows, request.connection(), 0);
+        Reply reply;
+        try {
+            reply = request.command().body().execute(execution);
+        } catch (RuntimeException | StackOverflowError thrown) {
+            reply = shard.errors().refusalFor(request.command(), thrown).reply();
+        }
+        committer.responder().replyAtOnce(request, execution, reply, beganNanos);
     }
 
     private Run chooseRun(Request request) {

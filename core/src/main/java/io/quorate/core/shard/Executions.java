@@ -3,7 +3,6 @@ package io.quorate.core.shard;
 import io.quorate.core.command.Command;
 import io.quorate.core.command.Continuation;
 import io.quorate.core.command.Execution;
-import io.quorate.core.command.KeyRange;
 import io.quorate.core.command.PartObserver;
 import io.quorate.core.command.Prebuilt;
 import io.quorate.core.command.Reply;
@@ -135,10 +134,8 @@ final class Executions {
 
     /// Has the heads of all keys fetched together. The command itself asks for a single key.
     private static void requireKeys(Request request, Transaction transaction) {
-        List<KeyRange> ranges = request.command().keys();
-        if (ranges.size() == 1 && ranges.getFirst().isOneKey()) return;
+        if (request.command().keyPlaces(request.arguments()).length <= 1) return;
         List<Key> keys = request.invocation().keys();
-        if (keys.size() <= 1) return;
         if (request.command().readsValues()) transaction.require(keys);
         else transaction.requirePrefixes(keys);
     }

@@ -3,6 +3,7 @@ package io.quorate.core.shard;
 import static io.quorate.core.shard.request.Verdict.Signal.ROUTED;
 import static io.quorate.core.shard.request.Verdict.Signal.TAKEN;
 
+import io.quorate.core.command.Command;
 import io.quorate.core.command.Errors;
 import io.quorate.core.command.Refusal;
 import io.quorate.core.command.Reply;
@@ -105,13 +106,19 @@ record RequestDispatcher(
         return isPaused ? TAKEN : admitted;
     }
 
-    /// Makes the first attempt.
+    /// Begins a routed request.
     private void start(Request request) {
         boolean isShown =
                 request.sharing() == null && request.connection().client().isShown();
         byte[][] arguments = request.arguments();
         if (isShown) MonitorFeed.before(request);
         features.hotKeys.count(request);
+        if (request.command().is(Command.Trait.CONNECTION_ONLY)) executor.answerAtOnce(request);
+        else attemptFirst(request);
+        if (isShown) MonitorFeed.after(request, arguments);
+    }
+
+    private void attemptFirst(Request request) {
         features.caches.use(request);
         Verdict verdict = features.scatter.execute(request);
         if (verdict.goesOn()) {
@@ -121,7 +128,6 @@ record RequestDispatcher(
         }
         Verdict.Wait wait = settle(request, verdict.goesOn() ? attempt(request) : verdict);
         if (wait != null) shard.scheduler().park(request, wait);
-        if (isShown) MonitorFeed.after(request, arguments);
     }
 
     /// Has another node, the replicas of a leaderless table, or this shard carry a request out.

@@ -102,6 +102,13 @@ record Responder(ShardContext shard, Features features, KeyspaceCounts counts, C
                             answer);
     }
 
+    /// Answers a run that has used no rows.
+    void replyAtOnce(Request request, Execution execution, Reply result, long beganNanos) {
+        Reply reply = takeEffect(request, execution, result, 0);
+        request.spend(shard.env().monotonicNanos() - beganNanos);
+        shard.gate().answer(request.connection(), PendingReply.released(counted(request, reply, 0)));
+    }
+
     /// Answers a run whose writes were refused.
     Verdict replyUnwritten(Request request, Reply refusal, long beganNanos) {
         request.spend(shard.env().monotonicNanos() - beganNanos);

@@ -189,8 +189,8 @@ record CommandCommands(Host host) {
         }
         List<Reply> replies = new ArrayList<>();
         for (KeyRange range : command.keys()) {
-            List<Integer> places = range.placesIn(request);
-            boolean isCountWrong = places.isEmpty() && range.search() instanceof KeyRange.Search.Counted;
+            int[] places = range.placesIn(request);
+            boolean isCountWrong = places.length == 0 && range.search() instanceof KeyRange.Search.Counted;
             if (isCountWrong && !command.is(Command.Flag.NO_MANDATORY_KEYS)) {
                 throw new Refusal("ERR Invalid arguments specified for command");
             }

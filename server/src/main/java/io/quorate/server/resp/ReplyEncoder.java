@@ -26,6 +26,9 @@ public final class ReplyEncoder {
     /// @param bytes see [ReplySize]
     private record Waiting(Reply reply, long bytes) {}
 
+    /// The commonest reply takes no object of its own.
+    private static final Waiting WAITING_OK = new Waiting(Reply.OK, ReplySize.of(Reply.OK));
+
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
     /// The innermost array that is partly written.
@@ -47,10 +50,11 @@ public final class ReplyEncoder {
     private boolean owesLineEnd;
 
     /// Adds a reply after the earlier ones.
+    @SuppressWarnings("ReferenceEquality") // an equal reply only takes the longer way
     public void add(Reply reply) {
-        long bytes = ReplySize.of(reply);
-        waiting.add(new Waiting(reply, bytes));
-        waitingBytes += bytes;
+        Waiting added = reply == Reply.OK ? WAITING_OK : new Waiting(reply, ReplySize.of(reply));
+        waiting.add(added);
+        waitingBytes += added.bytes();
         if (reply instanceof Reply.Shared shared) sharedBytes += othersBytes(shared);
     }
 
@@ -132,6 +136,8 @@ public final class ReplyEncoder {
             out.bulk(value.bytes(), value.offset(), value.length());
         } else if (reply instanceof Reply.Int(long number)) {
             out.header(':', number);
+        } else if (reply instanceof Reply.Simple(String text)) {
+            writeSimple(text, out);
         } else if (reply instanceof Reply.Real real && RealText.isInteger(real.value())) {
             if (isThree()) out.header(',', (long) real.value());
             else out.bulk((long) real.value());

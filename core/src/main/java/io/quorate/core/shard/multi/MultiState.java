@@ -19,6 +19,7 @@ import io.quorate.core.wire.ByteSink;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,6 +31,9 @@ public final class MultiState {
     private static final Tag<MultiState> STATE = new Tag<>();
     private static final byte[][] UNWATCH = {"UNWATCH".getBytes(StandardCharsets.US_ASCII)};
     private static final byte[][] MULTI = {"MULTI".getBytes(StandardCharsets.US_ASCII)};
+
+    /// Most watched keys whose map is used again. A cleared map keeps its table.
+    private static final int CLEARED_MAX = 12;
 
     /// Commands queued since `MULTI`; null outside a transaction.
     @Nullable
@@ -43,9 +47,9 @@ public final class MultiState {
     record Watch(boolean existed, long token, int partition, BooleanSupplier hasArrived) {}
 
     /// Keys that this node watches.
-    final Map<RowKey, Watch> watched = new TreeMap<>();
-    /// All watched keys, here or elsewhere, each with the token of its first `WATCH`.
-    private final Map<RowKey, Long> tokens = new TreeMap<>();
+    Map<RowKey, Watch> watched = new LinkedHashMap<>();
+    /// The keys that were watched elsewhere before they were here, each with the token of its first `WATCH`.
+    private final Map<RowKey, Long> tokensElsewhere = new TreeMap<>();
     /// Memory of the watches.
     private long watchBytes;
 
@@ -223,7 +227,9 @@ public final class MultiState {
     public void watchElsewhere(Request watch, Runnable unwatch) {
         for (Key key : watch.invocation().keys()) {
             watchedElsewhere.add(key.bytes());
-            watches(key.head(), watch.seed());
+            if (firstToken == 0) firstToken = watch.seed();
+            if (!watched.containsKey(key.head()) && tokensElsewhere.putIfAbsent(key.head(), watch.seed()) == null)
+                watchBytes += Watches.bytesOf(key.head());
         }
         unwatchElsewhere = unwatch;
     }
@@ -236,14 +242,20 @@ public final class MultiState {
         return new byte[][] {TransactionCommands.NAMING.getBytes(StandardCharsets.US_ASCII), sink.toByteArray()};
     }
 
-    void watches(RowKey head, long token) {
-        if (firstToken == 0) firstToken = token;
-        if (tokens.putIfAbsent(head, token) == null) watchBytes += Watches.bytesOf(head);
+    /// @return false if this node watches the key already
+    boolean watches(RowKey head, Watch watch) {
+        if (firstToken == 0) firstToken = watch.token();
+        if (watched.putIfAbsent(head, watch) != null) return false;
+        if (!tokensElsewhere.containsKey(head)) watchBytes += Watches.bytesOf(head);
+        return true;
     }
 
     /// All watched keys, each with the token under which its leader knows the watch.
     public Map<RowKey, Long> tokens() {
-        return Collections.unmodifiableMap(tokens);
+        if (watched.isEmpty()) return Collections.unmodifiableMap(tokensElsewhere);
+        Map<RowKey, Long> all = new TreeMap<>(tokensElsewhere);
+        watched.forEach((head, watch) -> all.putIfAbsent(head, watch.token()));
+        return all;
     }
 
     /// Learns that a leader has found a watched key changed, or does not know the watch.
@@ -262,8 +274,9 @@ public final class MultiState {
     }
 
     void unwatch() {
-        watched.clear();
-        tokens.clear();
+        if (watched.size() > CLEARED_MAX) watched = new LinkedHashMap<>();
+        else watched.clear();
+        tokensElsewhere.clear();
         watchBytes = 0;
         firstToken = 0;
         isWatchBroken = false;

@@ -69,6 +69,7 @@ public record TransactionCommands(
                         .since("1.2.0")
                         .flags(NOSCRIPT, LOADING, STALE, FAST, UNQUEUED, ALLOW_BUSY)
                         .summary("Starts a transaction.")
+                        .traits(Trait.CONNECTION_ONLY)
                         .does(this::multi),
                 named("exec")
                         .arity(1)
@@ -83,6 +84,7 @@ public record TransactionCommands(
                         .flags(NOSCRIPT, LOADING, STALE, FAST, UNQUEUED, ALLOW_BUSY)
                         .complexity("O(N), when N is the number of queued commands")
                         .summary("Discards a transaction.")
+                        .traits(Trait.CONNECTION_ONLY)
                         .does(this::discard),
                 named("watch")
                         .arity(-2)
@@ -100,6 +102,7 @@ public record TransactionCommands(
                         .since("2.2.0")
                         .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
                         .summary("Forgets about watched keys of a transaction.")
+                        .traits(Trait.CONNECTION_ONLY)
                         .does(this::unwatch),
                 Command.named(NAMING).arity(2).internal().does(new Shortcut(this::name)));
     }
@@ -222,17 +225,23 @@ public record TransactionCommands(
 
     private Reply watch(Execution execution) {
         Connection connection = (Connection) execution.caller();
-        if (MultiState.of(connection).queue != null) throw new Refusal("ERR WATCH inside MULTI is not allowed");
-        watches.checkRoom(connection, execution.count() - 1);
         MultiState state = MultiState.of(connection);
+        if (state.queue != null) throw new Refusal("ERR WATCH inside MULTI is not allowed");
+        watches.checkRoom(connection, execution.count() - 1);
         long token = state.nextToken != 0 ? state.nextToken : execution.random();
-        execution.effect(() -> state.nextToken = 0);
-        for (int i = 1; i < execution.count(); i++) {
-            Key key = execution.key(i);
+        var heads = new RowKey[execution.count() - 1];
+        var exist = new boolean[heads.length];
+        for (int i = 0; i < heads.length; i++) {
+            Key key = execution.key(i + 1);
+            heads[i] = key.head();
             // A key past its deadline is deleted now, so that its deletion does not break the watch later.
-            boolean exists = execution.transaction().exists(key);
-            execution.effect(() -> watches.watch(state, key.head(), exists, token, execution.partition()));
+            exist[i] = execution.transaction().exists(key);
         }
+        execution.effect(() -> {
+            state.nextToken = 0;
+            for (int i = 0; i < heads.length; i++)
+                watches.watch(state, heads[i], exist[i], token, execution.partition());
+        });
         return Reply.OK;
     }
 

@@ -17,11 +17,10 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.NavigableMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +43,7 @@ public final class Watches implements PartitionObserver {
     private static final int FEW = 16;
 
     /// The watches that are not lost.
-    private final NavigableMap<RowKey, Set<MultiState>> watchers = new TreeMap<>();
+    private final Map<RowKey, Set<MultiState>> watchers = new LinkedHashMap<>();
 
     /// The watches without a connection, oldest first.
     private final SequencedMap<MultiState, CarriedWatch> adopted = new LinkedHashMap<>();
@@ -90,8 +89,7 @@ public final class Watches implements PartitionObserver {
     }
 
     private void add(MultiState state, RowKey head, MultiState.Watch watch) {
-        state.watches(head, watch.token());
-        if (state.watched.putIfAbsent(head, watch) != null) return;
+        if (!state.watches(head, watch)) return;
         bytes += bytesOf(head);
         watchers.computeIfAbsent(head, _ -> new LinkedHashSet<>()).add(state);
     }
@@ -210,8 +208,7 @@ public final class Watches implements PartitionObserver {
         for (WriteSet.Change change : writeSet.changes()) {
             switch (change) {
                 case WriteSet.Change.OfRow row -> breakWatch(row.key());
-                case WriteSet.Change.DeleteRange range ->
-                    watchers.subMap(range.from(), true, range.to(), false).forEach(Watches::breakWhereItExisted);
+                case WriteSet.Change.DeleteRange range -> breakWatches(range);
             }
         }
     }
@@ -231,6 +228,13 @@ public final class Watches implements PartitionObserver {
         if (Objects.requireNonNull(state.watched.get(head)).partition() != partition) return false;
         state.loseWatch();
         return true;
+    }
+
+    private void breakWatches(WriteSet.Change.DeleteRange range) {
+        if (range.isOfElements()) return;
+        watchers.forEach((head, states) -> {
+            if (range.from().compareTo(head) <= 0 && head.compareTo(range.to()) < 0) breakWhereItExisted(head, states);
+        });
     }
 
     private static void breakWhereItExisted(RowKey head, Set<MultiState> states) {
