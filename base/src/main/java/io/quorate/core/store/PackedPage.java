@@ -19,7 +19,9 @@ sealed class PackedPage permits PackedBranch {
 
     static final byte[] NO_BYTES = {};
 
-    private static final int BYTES_MAX = 8_192;
+    /// With a quarter of this, the blocks of a long string take half as long again to read.
+    private static final int BYTES_MAX = 32_768;
+
     /// Memory of the page, of its arrays without their rows, and of its place in a branch.
     private static final int OVERHEAD_BYTES = 160;
 

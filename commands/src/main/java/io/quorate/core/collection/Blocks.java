@@ -8,7 +8,6 @@ import io.quorate.core.store.Transaction;
 import io.quorate.core.wire.ByteSink;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
@@ -34,6 +33,7 @@ public final class Blocks {
 
     private static final byte[] NO_BYTES = new byte[0];
     private static final byte[] ZEROS = new byte[BLOCK_BYTES];
+    private static final VarHandle INDEX = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private final Transaction transaction;
@@ -322,6 +322,6 @@ public final class Blocks {
     }
 
     private static int index(byte[] name, int at) {
-        return ByteBuffer.wrap(name).getInt(at);
+        return (int) INDEX.get(name, at);
     }
 }

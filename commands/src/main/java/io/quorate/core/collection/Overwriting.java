@@ -76,6 +76,7 @@ public final class Overwriting {
             former.copy(from, before);
             byte[] now = pieces.from(from);
             int count = Math.min(PIECE_BYTES, length - from);
+            if (Arrays.equals(before, 0, count, now, 0, count)) continue;
             for (int at = 0; at < count; at += Blocks.BLOCK_BYTES) {
                 int end = Math.min(count, at + Blocks.BLOCK_BYTES);
                 if (!Arrays.equals(before, at, end, now, at, end))
