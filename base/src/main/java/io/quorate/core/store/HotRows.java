@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 /// Data about single rows that are read again and again: a long value or the head of a key, which the [RowCache] would
 /// search and copy for each read, and a number that is derived from a key's value.
 ///
-/// Each row has one place, where another row replaces it. A write replaces a short head, and else empties the place.
+/// Each row has one place, where another row replaces it. A short head gives way to all else. A write
+/// replaces a short head, and else empties the place.
 final class HotRows {
     /// Shortest value that counts as long. Of shorter ones only heads are kept, which every command reads.
     static final int VALUE_BYTES_MIN = 4_096;
@@ -72,9 +73,10 @@ final class HotRows {
         int length = version.value().length;
         if (length > bytesMax || bytesMax == 0 || !fits(version.key)) return;
         Entry other = entries[placeOf(version.key)];
-        boolean hasLongValue =
-                other != null && other.version != null && other.version.value().length >= VALUE_BYTES_MIN;
-        if (length < VALUE_BYTES_MIN && (hasLongValue || bytes + length > bytesMax)) return;
+        boolean isTaken = other != null
+                && (other.derived != UNKNOWN && !other.key.equals(version.key)
+                        || other.version != null && other.version.value().length >= VALUE_BYTES_MIN);
+        if (length < VALUE_BYTES_MIN && (isTaken || bytes + length > bytesMax)) return;
         for (; bytes + length > bytesMax; hand = (hand + 1) % PLACES) empty(hand);
         Entry entry = entryOf(partition, version.key);
         if (entry.version != null) return;

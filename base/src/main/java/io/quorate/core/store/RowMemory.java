@@ -63,7 +63,7 @@ public final class RowMemory {
         return readRowsMax;
     }
 
-    /// Most heap for long values beside a cache of ranges, bytes.
+    /// Most heap for [HotRows] beside a cache of ranges, bytes.
     public static long hotBytesMax(long rangeBytesMax) {
         return rangeBytesMax / RANGE_BYTES_PER_HOT_BYTE;
     }

@@ -277,8 +277,7 @@ public final class CommandsBenchmark implements Benchmark {
             rounds.alternate(trials.entrySet(), turn, Sample::value)
                     .forEach((side, samples) ->
                             readings.add(new Reading(row.name(), side.getKey(), Reading.RATE, samples)));
-            // Kvrocks has races, and is stricter than Redis about the IDs of streams. Its errors are no fault of the
-            // row.
+            // Kvrocks has races, and is stricter than Redis about the IDs of streams. That fails no row.
             if (readings.removeIf(reading ->
                     reading.store().equals(KVROCKS) && !reading.errors().isEmpty()))
                 runner.note(KVROCKS + " has answered with errors, and is not compared: " + row.name());

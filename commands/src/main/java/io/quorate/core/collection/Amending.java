@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Builds a sorted set as a copy of a large one, and then changes a few members. Copied rows need no sorting and no
-/// counting.
+/// Builds a sorted set as a copy of a large one, and then changes a few members. Copied rows are sorted and
+/// counted already. All members must be short, because a change may read hundreds of them.
 ///
 /// @param copying null once the copy is complete
 /// @param made the sorted set so far; null before the first step
@@ -20,17 +20,15 @@ public record Amending(
         @Nullable Walk<Scored> changes,
         boolean removes) implements Making {
     /// A change costs about as much as so many members take to be sorted, counted and written.
-    private static final int CHANGE_COST = 8;
+    private static final int CHANGE_COST = 16;
 
     /// The fewest members of the large set. The result must have too many for a head.
     private static final int COUNT_MIN = 160;
 
-    /// True if a value is a sorted set that should be copied for so many changes. Its members must be short, because a
-    /// change may read hundreds of them.
-    public static boolean pays(Transaction transaction, Key key, Head head, long changeCount) {
-        if (head.type() != Head.SORTED_SET) return false;
-        var ranking = new Ranking(transaction, key, head);
-        return ranking.count() >= Math.max(COUNT_MIN, CHANGE_COST * changeCount) && !ranking.hasHadLongMembers();
+    /// True if a value is a sorted set that should be copied for so many changes.
+    public static boolean pays(Head head, long changeCount) {
+        return head.type() == Head.SORTED_SET
+                && Extent.of(head).count() >= Math.max(COUNT_MIN, CHANGE_COST * changeCount);
     }
 
     /// @param head of `from`, for which this [#pays]

@@ -75,10 +75,6 @@ public final class Ranking implements Ranked {
         return head.count();
     }
 
-    boolean hasHadLongMembers() {
-        return head.has(Traits.LONG);
-    }
-
     /// Members from a place in the order of their names' hashes.
     ///
     /// @param next where the next portion begins; 0 at the end

@@ -37,9 +37,7 @@ final class Outlet {
 
     private final Consumer<RuntimeException> failed;
 
-    /// A piece that was encoded early, or that the disk had no room for. It is sent after the file and before the
-    /// replies
-    /// in memory.
+    /// A piece that was encoded early, or that the disk had no room for. It is sent between the file and the encoder.
     private @Nullable ByteBuf encoded;
     /// True if a piece is queued for the file, or is being written to or read from it.
     private boolean isMoving;

@@ -6,6 +6,7 @@ import io.quorate.core.collection.Members;
 import io.quorate.core.collection.RankRows;
 import io.quorate.core.collection.Ranking;
 import io.quorate.core.collection.Scored;
+import io.quorate.core.collection.Traits;
 import io.quorate.core.collection.Walk;
 import io.quorate.core.store.Head;
 import io.quorate.core.store.Key;
@@ -22,8 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param weights factors for the scores of each source; empty if all are 1
 /// @param sources keys of sorted sets or sets, or keys that do not exist
-/// @param copied index of a source whose members a union leaves out, unless another source has them; -1 if there is
-/// none
+/// @param copied index of a source whose members a union leaves out unless another source has them; or -1
 /// @param index index of the source that is walked through
 /// @param place place within that source
 record ScoredSelection(
@@ -116,7 +116,12 @@ record ScoredSelection(
 
     /// The work of storing the members under a key. It copies a source that makes up nearly all of the result.
     Making making(Transaction transaction, Key destination) {
-        boolean mayCopy = kind != Kind.INTER && !transaction.spansPartitions() && !transaction.hasFeed(destination);
+        boolean mayCopy = kind != Kind.INTER
+                && !transaction.spansPartitions()
+                && !transaction.hasFeed(destination)
+                && sources.stream()
+                        .map(transaction::head)
+                        .allMatch(head -> head == null || !Traits.have(head, Traits.LONG));
         if (!mayCopy) return RankRows.filling(destination, this);
         long[] counts = sources.stream()
                 .mapToLong(key -> Source.of(transaction, key).count())
@@ -127,7 +132,7 @@ record ScoredSelection(
         Head head = transaction.head(key);
         if (head == null
                 || weighted(1, large) != 1
-                || !Amending.pays(transaction, key, head, Arrays.stream(counts).sum() - counts[large]))
+                || !Amending.pays(head, Arrays.stream(counts).sum() - counts[large]))
             return RankRows.filling(destination, this);
         ScoredSelection changes = kind == Kind.UNION
                 ? new ScoredSelection(kind, aggregate, weights, sources, large, 0, 0)

@@ -28,7 +28,7 @@ class AmendingTest {
     private static void fill(CommandRunner runner) {
         var random = new Random(1);
         for (int i = 0; i < MEMBERS; i++) run(runner, "ZADD large " + random.nextInt(500) + " m" + i);
-        for (int i = 0; i < 70; i++) {
+        for (int i = 0; i < 35; i++) {
             run(runner, "ZADD few " + random.nextInt(600) + " m" + random.nextInt(2 * MEMBERS));
             run(runner, "SADD set m" + random.nextInt(2 * MEMBERS));
         }

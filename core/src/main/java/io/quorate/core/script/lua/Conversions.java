@@ -158,8 +158,7 @@ final class Conversions {
         if (depth == DEPTH_MAX) return Reply.error("ERR reached lua stack limit");
         take(value instanceof LuaString string ? string.length() : 0);
         return switch (value) {
-            // A string that is passed on may be a copy. The store's own bytes take no memory while they wait for the
-            // socket.
+            // A string that is passed on may be a copy, which need not outlive the run.
             case LuaString string when string == run.lastValue && run.lastReply instanceof Reply.Bulk -> run.lastReply;
             case LuaString string -> Reply.bulk(string.array());
             case Double number -> Reply.integer(Numerals.toLong(number));

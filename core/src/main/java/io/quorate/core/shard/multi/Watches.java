@@ -231,7 +231,8 @@ public final class Watches implements PartitionObserver {
     }
 
     private void breakWatches(WriteSet.Change.DeleteRange range) {
-        if (range.isOfElements()) return;
+        if (range.from().kind() != RowKey.HEAD_SPACE
+                && range.from().space() == range.to().space()) return;
         watchers.forEach((head, states) -> {
             if (range.from().compareTo(head) <= 0 && head.compareTo(range.to()) < 0) breakWhereItExisted(head, states);
         });
