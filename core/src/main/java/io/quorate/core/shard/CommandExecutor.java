@@ -71,7 +71,7 @@ final class CommandExecutor {
         Run.Ended ended = run.ended();
         if (ended != null) return runAndCommit(request, ended.execution(), ended, ended.beganNanos());
         long beganNanos = shard.env().monotonicNanos();
-        return runAndCommit(request, executions.begin(request, inTurn), null, beganNanos);
+        return runAndCommit(request, executions.begin(request, inTurn, beganNanos), null, beganNanos);
     }
 
     /// Runs and answers a command that is [Command.Trait#CONNECTION_ONLY].

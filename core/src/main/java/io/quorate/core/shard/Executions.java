@@ -47,9 +47,14 @@ final class Executions {
 
     /// Begins a transaction for a request.
     Execution begin(Request request, PartObserver parts) {
+        return begin(request, parts, shard.env().monotonicNanos());
+    }
+
+    /// @param nowNanos the monotonic time, which was just read
+    Execution begin(Request request, PartObserver parts, long nowNanos) {
         var execution = new Execution(
                 request.arguments(),
-                transactionOf(request),
+                transactionOf(request, nowNanos),
                 request.connection(),
                 request.seed(),
                 request.options().database());
@@ -65,7 +70,7 @@ final class Executions {
         return execution;
     }
 
-    private Transaction transactionOf(Request request) {
+    private Transaction transactionOf(Request request, long nowNanos) {
         RowSource source = request.source();
         if (source != null) return source.begin();
         Partition partition = request.target().partition();
@@ -80,7 +85,7 @@ final class Executions {
         boolean mayWrite = !longScript.keeps(request.target().number()) || longScript.isOf(request.connection());
         return mayWrite
                 ? partition
-                        .begin(request.fetched(), accessOf(request))
+                        .begin(request.fetched(), accessOf(request), shard.env().wallMillis(nowNanos))
                         .stamping(stamped)
                         .ordering(partition.ordered())
                 : partition.beginReading(request.fetched(), Long.MAX_VALUE);

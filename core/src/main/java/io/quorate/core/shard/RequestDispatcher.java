@@ -27,8 +27,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Every step returns a [Verdict], and the first one that does not go on decides. The last three stages
 /// hand their run on directly: [CommandExecutor] to [Committer] to [Responder]. After a wait a request makes a new
-/// attempt, because tables and leaders change meanwhile. A command that uses only its connection has no
-/// commit.
+/// attempt, because tables and leaders change meanwhile. Commands like `MULTI` need no commit.
 record RequestDispatcher(
         ShardContext shard,
         Features features,

@@ -56,6 +56,9 @@ public final class SteadyClock {
     /// The wall time that was last found near the time, milliseconds; -1 if [#look] has run since.
     private long followedMillis = -1;
 
+    /// The monotonic time before which the wall clock stays within that millisecond, unless it jumps.
+    private long followedUntilNanos;
+
     /// @param skewMax how far two clocks may differ; smaller steps are followed at once
     public SteadyClock(Wall wallClock, LongSupplier monotonicNanos, Duration skewMax, Rules rules) {
         this.wallClock = wallClock;
@@ -70,10 +73,20 @@ public final class SteadyClock {
     public long millis() {
         // One comparison a millisecond: reading both clocks for each request takes 3 % of a pipelined GET.
         if (wallClock.millis() == followedMillis) return followedMillis;
+        return follow(monotonicNanos.getAsLong());
+    }
+
+    /// As [#millis()], given the monotonic time. It reads the wall clock once a millisecond.
+    public long millis(long nowNanos) {
+        return followedMillis >= 0 && nowNanos - followedUntilNanos < 0 ? followedMillis : follow(nowNanos);
+    }
+
+    private long follow(long nowNanos) {
         long wall = wallClock.micros();
-        long steady = monotonicNanos.getAsLong() / 1_000 + offset;
+        long steady = nowNanos / 1_000 + offset;
         if (!isNear(wall, steady) && rules.hold(Rule.JUMP_NEEDS_MAJORITY)) return steady / 1_000;
         followedMillis = wall / 1_000;
+        followedUntilNanos = nowNanos + (999 - wall % 1_000) * 1_000;
         return followedMillis;
     }
 

@@ -53,6 +53,23 @@ class SteadyClockTest {
         return clock.millis() - START_MILLIS - elapsedMillis;
     }
 
+    @Test
+    void theWallClockIsReadAgainWhenItsMillisecondEnds() {
+        long[] micros = {0};
+        long[] readCount = {0};
+        var its = new SteadyClock(
+                () -> {
+                    readCount[0]++;
+                    return START_MILLIS * 1_000 + 300 + micros[0];
+                },
+                () -> micros[0] * 1_000,
+                Duration.ofMillis(500),
+                Rules.ALL);
+        for (; micros[0] < 5_000; micros[0]++)
+            assertThat(its.millis(micros[0] * 1_000)).isEqualTo(START_MILLIS + (300 + micros[0]) / 1_000);
+        assertThat(readCount[0]).isLessThan(15);
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {DAY, -DAY, 600})
     void aJumpOfOneClockIsNeverFollowed(long jump) {

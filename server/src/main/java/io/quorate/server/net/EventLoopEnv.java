@@ -57,6 +57,11 @@ public final class EventLoopEnv implements ShardEnv {
     }
 
     @Override
+    public long wallMillis(long nowNanos) {
+        return clock.millis(nowNanos);
+    }
+
+    @Override
     public boolean isClockChecked() {
         return clock.isChecked();
     }

@@ -9,6 +9,11 @@ public interface ShardEnv extends Timers {
     /// The node's time, milliseconds since 1970. It may jump either way.
     long wallMillis();
 
+    /// As [#wallMillis()], for a caller that has just read the monotonic clock. That may spare a second reading.
+    default long wallMillis(long nowNanos) {
+        return wallMillis();
+    }
+
     /// False while a starting node has compared its time with no other node's. Partitions then keep nothing of it.
     default boolean isClockChecked() {
         return true;

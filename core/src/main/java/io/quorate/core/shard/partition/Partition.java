@@ -230,19 +230,27 @@ public final class Partition {
     /// Begins a run of a request on the newest state, with the rows that were fetched for it. The time of the
     /// run is later than that of every earlier run and of every record in the log.
     public Transaction begin(Fetched fetched) {
-        return begin(fetched, LockTable.Access.WRITE);
+        return begin(fetched, LockTable.Access.WRITE, env.wallMillis());
     }
 
     /// As above, for a run that fewer holds stop.
-    public Transaction begin(Fetched fetched, LockTable.Access access) {
+    ///
+    /// @param wallMillis the [node's time][ShardEnv#wallMillis()]
+    public Transaction begin(Fetched fetched, LockTable.Access access, long wallMillis) {
         boolean passes = !rules.hold(Rule.REQUEST_AWAITS_HOLDS)
                 || access != LockTable.Access.WRITE && !rules.hold(Rule.FREEZE_STOPS_READS) && locks.isFrozen();
-        return beginHolding(fetched).behind(passes ? null : locks.gate(access)).owning(ownership.filter());
+        return beginHolding(fetched, nextTime(wallMillis))
+                .behind(passes ? null : locks.gate(access))
+                .owning(ownership.filter());
     }
 
     /// As above, for a transaction that holds the rows that it uses. Its scans also find strays.
     public Transaction beginHolding(Fetched fetched) {
-        return new Transaction(rows, fetched, nextTime(), rules)
+        return beginHolding(fetched, nextTime());
+    }
+
+    private Transaction beginHolding(Fetched fetched, long time) {
+        return new Transaction(rows, fetched, time, rules)
                 .noting(keyEvents)
                 .sparing(held)
                 .upgraded(isUpgraded);
@@ -255,8 +263,12 @@ public final class Partition {
 
     /// Hands out the hybrid time of a run on the newest state.
     public long nextTime() {
-        long wallMillis = checkedMillis();
-        return rules.hold(Rule.TIME_ABOVE_LOG) ? clock.next(wallMillis) : HybridTime.of(wallMillis, 0);
+        return nextTime(env.wallMillis());
+    }
+
+    private long nextTime(long wallMillis) {
+        long checked = checked(wallMillis);
+        return rules.hold(Rule.TIME_ABOVE_LOG) ? clock.next(checked) : HybridTime.of(checked, 0);
     }
 
     /// Begins a run of a read-only request on the state up to an offset.
@@ -289,9 +301,9 @@ public final class Partition {
         return false;
     }
 
-    /// The node's time; 0 while it is unchecked, so that the partition's time stands still.
-    private long checkedMillis() {
-        return env.isClockChecked() ? env.wallMillis() : 0;
+    /// A reading of the node's time; 0 while that is unchecked, so that the partition's time stands still.
+    private long checked(long wallMillis) {
+        return env.isClockChecked() ? wallMillis : 0;
     }
 
     /// Advances the clock to a time found in the log.
@@ -325,7 +337,7 @@ public final class Partition {
 
     /// The current time, milliseconds since 1970.
     public long nowMillis() {
-        return HybridTime.millis(clock.now(checkedMillis()));
+        return HybridTime.millis(clock.now(checked(env.wallMillis())));
     }
 
     // ---- Writes ----
