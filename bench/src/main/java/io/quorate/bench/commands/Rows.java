@@ -84,10 +84,12 @@ final class Rows {
     }
 
     /// Changes the examples that would fail or do nothing. Connections cannot keep the IDs of a stream in order.
+    /// Kvrocks writes nothing for a consumer that claims its own entries.
     private static String adapted(Example example) {
         return example.toString()
                 .replaceAll("^(XADD .*)%new-id", "$1*")
                 .replaceAll("(IFEQ|DELIFEQ %counter) %number", "$1 " + Originals.COUNTER)
+                .replaceAll("^(X(AUTO)?CLAIM .*)%consumer", "$1other")
                 .replaceAll("^(HSETNX %hash) %member|(CREATECONSUMER .*) %consumer", "$1$2 %value");
     }
 
