@@ -318,7 +318,7 @@ public final class CommandsBenchmark implements Benchmark {
         return row.size() > Originals.SMALL
                 && row.keys() != Row.Keys.FRESH
                 && !row.isBulky()
-                && !row.example().matches("GET(EX)? .*")
+                && !row.example().matches("(M?GET|GETEX|DIGEST) .*")
                 && (command.is(Command.Flag.FAST) || command.docs().complexity().matches("O\\((1\\)|log).*"));
     }
 
