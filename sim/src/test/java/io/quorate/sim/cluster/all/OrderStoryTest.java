@@ -309,8 +309,9 @@ class OrderStoryTest {
                 .limit(otherCount)
                 .toList();
         // Scripts may write, so each waits for the one before. Real writes would soon wait for the log instead.
+        // Reads would sometimes wait for the disk.
         for (StoryClient other : others)
-            List.of(each(1000, i -> "EVAL " + script("GET K1") + " 1 other" + i))
+            List.of(each(1000, i -> "EVAL " + script("ECHO K1") + " 1 other" + i))
                     .forEach(other::send);
         List.of(each(writeCount, i -> "INCR k" + i)).forEach(client::send);
         BooleanSupplier hasIntents = () -> clients.stream()

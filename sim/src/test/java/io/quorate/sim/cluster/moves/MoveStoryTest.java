@@ -105,9 +105,10 @@ class MoveStoryTest {
         await(() -> run.metadata().tables().find("t").orElseThrow().isRelocating());
         await(() -> NodeCluster.isOpen(run, "t"));
 
+        // A target waits 10 s for a silent source. Shorter pauses come from sources whose first freeze is too short.
         assertThat(IntStream.range(1, changeNanos.size()).mapToLong(i -> changeNanos.get(i) - changeNanos.get(i - 1)))
                 .hasSizeGreaterThan(16)
-                .allMatch(pause -> pause < 5 * SECOND);
+                .allMatch(pause -> pause < 10 * SECOND);
         assertThat(Replies.number(callers.insist("DBSIZE"))).isEqualTo(KEYS);
     }
 
