@@ -55,7 +55,7 @@ sealed interface ClusterRow {
     }
 
     interface Experiment {
-        void measure(Runner runner, Plan plan, Settings settings) throws IOException;
+        void measure(Runner runner, Plan plan, Settings settings) throws IOException, InterruptedException;
     }
 
     /// True if Quorate is driven through a Java client.

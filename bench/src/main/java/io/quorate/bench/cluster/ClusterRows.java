@@ -97,6 +97,8 @@ final class ClusterRows {
                     "failover", Observation::failover, List.of(QUORATE, ETCD, REDIS_CLUSTER_WITH_REPLICAS)),
             new ClusterRow.Observed("cut", Observation::cut, List.of(QUORATE)),
             new ClusterRow.Observed("dead coordinator", Observation::deadCoordinator, List.of(QUORATE)),
+            new ClusterRow.Alone("whole table", WholeTable::besideRedis),
+            new ClusterRow.Alone("one member", WholeTable::besideStandalone),
             new ClusterRow.Alone("growth", Growth::measure),
             new ClusterRow.Alone("changes", FeedCosts::measure));
 

@@ -30,6 +30,11 @@ public record LoadPlan(
         bound("kinds of request", requests.size(), REQUESTS_MAX);
     }
 
+    /// The same load with other draws.
+    public LoadPlan withSeed(long other) {
+        return new LoadPlan(shares, keys, requests, connections, pipeline, other);
+    }
+
     private static void bound(String what, int number, int max) {
         if (number < 1 || number > max) {
             throw new IllegalArgumentException(what + ": " + number + " (must be from 1 to " + max + ")");

@@ -90,6 +90,11 @@ public record Request(String name, List<Argument> arguments, ExpectedReply expec
         return new Request(name, all, expected, then);
     }
 
+    /// The same request, followed by `WAITAOF 1 1`: complete once Redis and one replica have synced the write.
+    public Request andWaitForSyncs() {
+        return new Request(name, arguments, expected, Optional.of(of(ExpectedReply.AGGREGATE, "WAITAOF", 1, 1, 0)));
+    }
+
     /// The same request, followed by `WAIT 1`: complete once one replica of Redis has the write as well.
     public Request andWaitForReplica() {
         Request wait = of(ExpectedReply.POSITIVE_INTEGER, "WAIT", 1, REPLICA_MILLIS);
