@@ -346,6 +346,15 @@ public final class Rows {
     /// @param lsn its sequence number, above those of all earlier records
     /// @return number of its rows that a recent record has written, too
     public int write(long lsn, WriteSet writeSet) {
+        return write(lsn, writeSet, true);
+    }
+
+    /// As [#write], on a follower. Few of its rows are ever read, so the cache only updates those that it has.
+    public int follow(long lsn, WriteSet writeSet) {
+        return write(lsn, writeSet, false);
+    }
+
+    private int write(long lsn, WriteSet writeSet, boolean willBeRead) {
         if (lsn <= newestLsn && rules.hold(Rule.NEWEST_IS_ON_TOP)) {
             throw new IllegalStateException("L5: record " + lsn + " after record " + newestLsn);
         }
@@ -372,7 +381,7 @@ public final class Rows {
                     // The rows of a large record would evict the rows that are in use.
                     if (isLarge || written == RangeSet.Written.INSIDE || isSweeping && version.isAbsent())
                         cache.remove(partition, version.key);
-                    else if (isReadInOrder(row, isOfStream)) cache.replace(partition, version);
+                    else if (!willBeRead || isReadInOrder(row, isOfStream)) cache.replace(partition, version);
                     else cache.put(partition, version);
                 }
                 case WriteSet.Change.DeleteRange range -> {

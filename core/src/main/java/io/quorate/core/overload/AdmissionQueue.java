@@ -262,13 +262,19 @@ public final class AdmissionQueue {
 
         /// True if the next request may begin now, and [#took] is to follow. If not, the connection is resumed later.
         public boolean lets() {
+            boolean lets = letsNext();
+            if (lets && (!equals(running) || turnCount == 0)) beganNanos = timers.monotonicNanos();
+            return lets;
+        }
+
+        /// As [#lets], right after [#took], which has read the clock.
+        public boolean letsNext() {
             if (isWaiting) return false;
             boolean lets;
             if (!equals(running))
                 lets = waitingCount == 0 && !isLate && spentNanos < WORK_NANOS_MAX && hasRoom(share, ownCount == 0);
             else lets = turnNanos < TURN_NANOS && (isLate ? ownCount == 0 : turnCount < TURN_REQUESTS);
             if (!lets) await();
-            else if (!equals(running) || turnCount == 0) beganNanos = timers.monotonicNanos();
             return lets;
         }
 

@@ -303,14 +303,16 @@ public final class Shard {
 
     /// True if [#expect] saves more time than it takes.
     public boolean gainsFromHints() {
-        return partitions.isAlone() && partitions.all().iterator().next().rows().gainFromPrefetch();
+        Partition sole = partitions.sole();
+        return sole != null && sole.rows().gainFromPrefetch();
     }
 
-    /// Prepares a single node for a pipeline's next requests. Only a hint.
+    /// Prepares the leader of all keys for a pipeline's next requests. Only a hint.
     ///
     /// @param hashes [Key#hashOfHead] of their first arguments, which are mostly keys; overwritten
     public void expect(int[] hashes, int count) {
-        for (Partition only : partitions.all()) only.rows().prefetch(hashes, count);
+        Partition sole = partitions.sole();
+        if (sole != null) sole.rows().prefetch(hashes, count);
     }
 
     /// Takes a request from another node. It is refused unless its partition is in the state that the address names.

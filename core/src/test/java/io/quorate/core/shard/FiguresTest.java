@@ -90,9 +90,8 @@ class FiguresTest {
     }
 
     private void answer(Demand demand, String table, boolean hasWritten) {
-        long since = env.monotonicNanos();
         env.advance(WAIT);
-        figures.answered(target(demand, table), hasWritten, since);
+        figures.answered(target(demand, table), hasWritten, WAIT.toNanos());
     }
 
     @Test

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Two shards need one small exchange for all partitions between them: "nothing has changed since count c". At most one
 /// round per node is under way. It serves all reads that arrived before it began; the next round begins when it ends,
-/// if reads are waiting. An answer carries all changed promises, so no second question is needed.
+/// if reads are waiting. An answer carries all changed promises, so no second question is needed. Frequent rounds leave
+/// out the slower nodes: see [SparedPeers].
 ///
 /// If a table allows leases to prove that its leader still leads (`reads=lease`), a question also asks for a lease;
 /// reads need no round while it lasts. One node grants a lease to another, for all partitions between them.
@@ -49,6 +50,9 @@ public final class Confirmations {
         ShardMessage.@Nullable Confirm underWay;
         /// True if a tick has passed since the question was sent.
         boolean isOverdue;
+
+        /// The question that was unanswered at the last [Confirmations#look()]; 0 if there was none.
+        long lookedRound;
         /// When the question was first sent, if it asks for a lease.
         long askedNanos;
         /// End of the newest lease from that shard, by this process's clock; null if it has granted none.
@@ -103,12 +107,20 @@ public final class Confirmations {
         ///
         /// Call it after the read was executed: an earlier result may no longer hold.
         boolean isLeased() {
-            if (leaseTerms.lengthNanos() == 0) return false;
-            if (isGivenUp && rules.hold(Rule.GIVEN_UP_LEASE_IS_OVER)) return false;
-            long now = monotonicNanos.getAsLong();
+            if (!mayLease()) return false;
+            long now = holderNanos.getAsLong();
             isLeaseWanted = true;
             if (!isLeased(now + leaseTerms.lengthNanos() / 2)) roundForRead();
             return isLeased(now);
+        }
+
+        /// True if [#isLeased()] is, and would request nothing.
+        boolean hasFreshLease() {
+            return mayLease() && isLeased(holderNanos.getAsLong() + leaseTerms.lengthNanos() / 2);
+        }
+
+        private boolean mayLease() {
+            return leaseTerms.lengthNanos() > 0 && !(isGivenUp && rules.hold(Rule.GIVEN_UP_LEASE_IS_OVER));
         }
 
         /// Relies on no lease from now on.
@@ -122,9 +134,8 @@ public final class Confirmations {
 
         /// The leader counts itself: its reign ends with its own newer promise.
         private boolean isLeased(long atNanos) {
-            long count = assignment.replicas().stream()
-                    .filter(node -> isSelf(node) || isLeasedBy(node, atNanos))
-                    .count();
+            int count = 0;
+            for (NodeId node : assignment.replicas()) if (isSelf(node) || isLeasedBy(node, atNanos)) count++;
             return count >= assignment.majority();
         }
 
@@ -186,9 +197,10 @@ public final class Confirmations {
     private final ProcessId self;
     private final ShardPeers shardPeers;
     private final LeaseTerms leaseTerms;
-    private final LongSupplier monotonicNanos;
+    private final LongSupplier holderNanos;
     private final Rules rules;
     private final Promises promises;
+    private final SparedPeers spared;
     private final SortedMap<NodeId, Peer> peers = new TreeMap<>();
     /// The current reigns, by partition.
     private final PartitionTable<Reads> reigns = new PartitionTable<>();
@@ -203,10 +215,22 @@ public final class Confirmations {
     /// @param monotonicNanos clock for leases; never read in a cluster without leases
     public Confirmations(
             ProcessId self, ShardPeers shardPeers, LeaseTerms leaseTerms, LongSupplier monotonicNanos, Rules rules) {
+        this(self, shardPeers, leaseTerms, monotonicNanos, monotonicNanos, rules);
+    }
+
+    /// @param holderNanos clock for the leases that this shard holds; at least as fast as `monotonicNanos`
+    public Confirmations(
+            ProcessId self,
+            ShardPeers shardPeers,
+            LeaseTerms leaseTerms,
+            LongSupplier monotonicNanos,
+            LongSupplier holderNanos,
+            Rules rules) {
         this.self = self;
         this.shardPeers = shardPeers;
         this.leaseTerms = leaseTerms;
-        this.monotonicNanos = monotonicNanos;
+        this.holderNanos = holderNanos;
+        spared = new SparedPeers(rules);
         this.rules = rules;
         promises = new Promises(self.start(), new Grants(self.start(), leaseTerms, monotonicNanos, rules), rules);
     }
@@ -282,6 +306,7 @@ public final class Confirmations {
         // An answer to an earlier run of this process: the same number meant another question.
         if (answer.start() != question.start() && rules.hold(Rule.ROUND_BELONGS_TO_PROCESS)) return;
         peer.underWay = null;
+        spared.answered(from, isNeeded(from, question.number()));
         boolean isSameRun = answer.count().start() == peer.count.start();
         if (!isSameRun && rules.hold(Rule.COUNT_BELONGS_TO_PROCESS)) peer.promises.clear();
         peer.count = answer.count();
@@ -301,11 +326,18 @@ public final class Confirmations {
         }
     }
 
+    /// True if a round that a node answers has no majority yet in a partition with waiting reads.
+    private boolean isNeeded(NodeId node, long round) {
+        for (Reads reads : waiting.values())
+            if (reads.assignment.replicas().contains(node) && reads.confirmedRound() < round) return true;
+        return false;
+    }
+
     /// The lease counts from when it was requested: the other node granted it later.
     private void leased(Peer peer, long grantedNanos) {
         long end = rules.hold(Rule.LEASE_IS_WITHIN_GRANT)
                 ? peer.askedNanos + leaseTerms.heldNanos(grantedNanos)
-                : monotonicNanos.getAsLong() + grantedNanos;
+                : holderNanos.getAsLong() + grantedNanos;
         Long before = peer.leaseEndNanos;
         peer.leaseEndNanos = before == null || end - before > 0 ? end : before;
     }
@@ -333,7 +365,7 @@ public final class Confirmations {
         boolean isLeaseWanted = false;
         for (Reads reads : waiting.values()) {
             for (NodeId node : reads.assignment.replicas()) {
-                if (asked(node) != 0 || !reads.needs(node)) continue;
+                if (asked(node) != 0 || spared.has(node, reads.assignment) || !reads.needs(node)) continue;
                 SortedSet<Integer> ofNode = unknown.computeIfAbsent(node, _ -> new TreeSet<>());
                 if (reads.isUnknownTo(peer(node))) ofNode.add(reads.partition);
                 isLeaseWanted |= reads.isLeaseWanted;
@@ -346,7 +378,7 @@ public final class Confirmations {
             long leaseNanos = isLeaseWanted ? leaseTerms.lengthNanos() : 0;
             var question = new ShardMessage.Confirm(
                     self.start(), startedRound, peer.count, new ArrayList<>(one.getValue()), leaseNanos);
-            if (leaseNanos > 0) peer.askedNanos = monotonicNanos.getAsLong();
+            if (leaseNanos > 0) peer.askedNanos = holderNanos.getAsLong();
             hasAskedForLease |= leaseNanos > 0;
             peer.underWay = question;
             peer.isOverdue = false;
@@ -354,8 +386,31 @@ public final class Confirmations {
         }
     }
 
+    /// True if reads wait while some nodes are not asked. [#look()] must then be called within a few round trips.
+    public boolean isSparing() {
+        return !spared.isEmpty() && !waiting.isEmpty();
+    }
+
+    /// Has all nodes asked if one has not answered since the last call.
+    ///
+    /// @return whether [#endTurn()] has work
+    public boolean look() {
+        for (Map.Entry<NodeId, Peer> one : peers.entrySet()) {
+            long round = asked(one.getKey());
+            if (round != 0 && round == one.getValue().lookedRound) askAll();
+            one.getValue().lookedRound = round;
+        }
+        return isDue;
+    }
+
+    private void askAll() {
+        isDue |= !spared.isEmpty();
+        spared.clear();
+    }
+
     /// Resends unanswered questions, if reads still wait for the answers.
     public void tick() {
+        askAll();
         for (Map.Entry<NodeId, Peer> one : peers.entrySet()) {
             Peer peer = one.getValue();
             ShardMessage.Confirm question = peer.underWay;

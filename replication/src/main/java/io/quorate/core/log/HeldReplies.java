@@ -10,7 +10,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -63,7 +62,7 @@ public final class HeldReplies<R extends HeldReply> {
     private final Replica replica;
     private final Rules rules;
     private final Consumer<R> leave;
-    private final Map<Awaited, PriorityQueue<R>> waiting = new EnumMap<>(Awaited.class);
+    private final Map<Awaited, HeldQueue<R>> waiting = new EnumMap<>(Awaited.class);
 
     /// A bit for each kind whose queue may hold replies. A step of the log then reads no other queue.
     private int usedKinds;
@@ -80,7 +79,7 @@ public final class HeldReplies<R extends HeldReply> {
     /// Holds the reply to a command that was just executed until its conditions are met; it leaves at the next
     /// [#release()] at the earliest.
     ///
-    /// @param seen newest entry that the command has read; 0 if all that it has read is committed
+    /// @param seen newest entry that the command has read; may be 0 if that is committed
     /// @param done entry that the command has written; 0 if it has written nothing
     /// @param mayWrite whether the command is a write, such as a conditional write that may have failed
     /// @throws IllegalStateException if the replica does not lead
@@ -90,7 +89,7 @@ public final class HeldReplies<R extends HeldReply> {
         boolean isSynced = demand.isSynced() && rules.hold(Rule.STRONG_REPLY_IS_SYNCED);
         reply.number = ++lastNumber;
         reply.done = done;
-        if (seen > 0 && rules.hold(Rule.REPLY_SAW_HELD)) {
+        if (seen > replica.log().committed() && rules.hold(Rule.REPLY_SAW_HELD)) {
             Ack by = demand.ack() == Ack.LEADER ? Ack.LEADER : Ack.MAJORITY;
             reply.await(Awaited.of(by, isSynced), seen);
         }
@@ -104,6 +103,15 @@ public final class HeldReplies<R extends HeldReply> {
         add(reply);
     }
 
+    /// True if the reply to a command that was just executed and has written nothing need not be held: it has no
+    /// condition, and no lease is due for renewal.
+    public boolean isFree(Demand demand, long seen, boolean mayWrite) {
+        Reign reign = replica.reign();
+        return reign != null
+                && seen <= replica.log().committed()
+                && (!isConfirmed(demand, mayWrite) || reign.isAlone() || demand.mayLease() && reign.hasFreshLease());
+    }
+
     private boolean isConfirmed(Demand demand, boolean mayWrite) {
         if (demand.ack() == Ack.LEADER) return false;
         return mayWrite ? rules.hold(Rule.FAILED_WRITE_IS_CONFIRMED) : demand.isLinearizable();
@@ -112,19 +120,13 @@ public final class HeldReplies<R extends HeldReply> {
     @SuppressWarnings("EnumOrdinal") // the place in Awaited#VALUES
     private void add(R reply) {
         usedKinds |= 1 << reply.awaited.ordinal();
-        waiting.computeIfAbsent(reply.awaited, _ -> new PriorityQueue<>(HeldReplies::compare))
-                .add(reply);
-    }
-
-    private static int compare(HeldReply a, HeldReply b) {
-        int byCondition = Long.compare(a.until, b.until);
-        return byCondition != 0 ? byCondition : Long.compare(a.number, b.number);
+        waiting.computeIfAbsent(reply.awaited, _ -> new HeldQueue<>()).add(reply);
     }
 
     /// True if no reply is held.
     public boolean isEmpty() {
         if (usedKinds == 0) return true;
-        for (PriorityQueue<R> queue : waiting.values()) if (!queue.isEmpty()) return false;
+        for (HeldQueue<R> queue : waiting.values()) if (!queue.isEmpty()) return false;
         return true;
     }
 
@@ -134,14 +136,11 @@ public final class HeldReplies<R extends HeldReply> {
         for (int kind = 0; usedKinds >>> kind != 0; kind++) {
             if ((usedKinds & 1 << kind) == 0) continue;
             Awaited what = Awaited.VALUES.get(kind);
-            PriorityQueue<R> queue = Objects.requireNonNull(waiting.get(what));
+            HeldQueue<R> queue = Objects.requireNonNull(waiting.get(what));
             Reign reign = replica.reign();
             if (reign == null || queue.isEmpty()) continue;
             long reached = what.reached(reign);
-            for (R first = queue.peek(); first != null && first.until <= reached; first = queue.peek()) {
-                queue.remove();
-                goOn(first, reign);
-            }
+            for (R first; (first = queue.poll(reached)) != null; ) goOn(first, reign);
             if (queue.isEmpty()) usedKinds &= ~(1 << kind);
         }
     }
@@ -169,13 +168,7 @@ public final class HeldReplies<R extends HeldReply> {
     /// @return the dropped replies, in the order in which they were held
     public List<R> drop(Predicate<R> which) {
         List<R> dropped = new ArrayList<>();
-        for (PriorityQueue<R> queue : waiting.values()) {
-            queue.removeIf(held -> {
-                boolean isOne = which.test(held);
-                if (isOne) dropped.add(held);
-                return isOne;
-            });
-        }
+        for (HeldQueue<R> queue : waiting.values()) queue.moveTo(dropped, which);
         dropped.sort(Comparator.comparingLong(held -> held.number));
         return dropped;
     }

@@ -14,8 +14,7 @@ public record LeaseTerms(long lengthNanos, int driftPpmMax) {
     ///
     /// Half a second is less than it takes to notice that a leader has died, and at most what a node waits before
     /// it stands for election, so neither is delayed by a lease. A kernel slews its clock by at most a tenth plus
-    /// 500 ppm (adjtimex(2)), and a crystal is off by less than another thousandth. most (adjtimex(2)), and a
-    /// crystal is wrong by less than another thousandth.
+    /// 500 ppm (adjtimex(2)), and a crystal is off by less than another thousandth.
     public static final LeaseTerms DEFAULT =
             new LeaseTerms(Duration.ofMillis(500).toNanos(), 110_000);
 

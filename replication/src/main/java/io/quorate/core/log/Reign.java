@@ -274,6 +274,16 @@ public final class Reign {
         return reads.isLeased();
     }
 
+    /// As [#isLeased()], but only in the first half of the leases, when they need no renewal.
+    boolean hasFreshLease() {
+        return reads.hasFreshLease();
+    }
+
+    /// True if this is the only replica, and so confirms itself.
+    boolean isAlone() {
+        return assignment.replicas().size() == 1 && assignment.replicas().contains(self);
+    }
+
     /// Gives up all leases for the rest of the reign, and tells the replicas, so that the next leader need not wait
     /// until they end.
     void giveUpLeases() {

@@ -98,7 +98,7 @@ final class Intake {
                     clients.pipelineKeys().announce(request, input, connection.database(), shard);
                 take(request);
                 throttle.took(connection.busyCount());
-                if (!input.hasMore() || !mayGoOn() || !throttle.lets()) break;
+                if (!input.hasMore() || !mayGoOn() || !throttle.letsNext()) break;
             }
             throttle.spend(0, input.consumed() - counted);
             bytes.skipBytes(input.consumed());

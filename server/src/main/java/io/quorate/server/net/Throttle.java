@@ -60,6 +60,11 @@ final class Throttle {
         return isWithinRates() && (place == null || place.lets());
     }
 
+    /// As [#lets], right after [#took].
+    boolean letsNext() {
+        return isWithinRates() && (place == null || place.letsNext());
+    }
+
     private boolean isWithinRates() {
         if (!all.hasRates()) return true;
         boolean lets = (address == null || all.lets(address, this, hasTurn))

@@ -392,7 +392,15 @@ public final class Partition {
 
     /// Adds a record of the log to the newest state.
     public void becomeNewest(long offset, WriteSet writeSet) {
-        int repeatedCount = rows.write(offset, writeSet);
+        added(offset, writeSet, rows.write(offset, writeSet));
+    }
+
+    /// As above, for a record of another leader: see [Rows#follow].
+    public void follow(long offset, WriteSet writeSet) {
+        added(offset, writeSet, rows.follow(offset, writeSet));
+    }
+
+    private void added(long offset, WriteSet writeSet, int repeatedCount) {
         traffic.wrote(feed.add(this, writeSet, repeatedCount));
         boolean concernsSweeps = concernsSweeps(writeSet);
         // The record that brings the first strays also says that there are strays, which the meter must know.

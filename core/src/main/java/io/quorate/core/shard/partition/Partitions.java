@@ -11,6 +11,7 @@ import io.quorate.core.table.PipelineOrder;
 import io.quorate.core.table.Table;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The partitions of a shard, and the tables that lie in them.
 public interface Partitions {
@@ -90,6 +91,11 @@ public interface Partitions {
     /// True if one partition has all keys of all tables.
     default boolean isUndivided() {
         return true;
+    }
+
+    /// The partition that has all keys, if there is one and this shard leads it; else null.
+    default @Nullable Partition sole() {
+        return all().iterator().next();
     }
 
     /// The number of a partition's replicas.

@@ -29,16 +29,15 @@ public final class LeaderStats {
         this.partition = partition;
     }
 
-    /// Measures a reply that leaves after the log has held it back.
+    /// Measures a reply that leaves.
     ///
     /// @param hasWritten whether the request has written
-    /// @param sinceNanos time when the request had run
-    public void answered(Target target, boolean hasWritten, long sinceNanos) {
+    /// @param nanos the time for which the log has held it back
+    public void answered(Target target, boolean hasWritten, long nanos) {
         // A request for several tables says nothing about any one of them.
         if (target.tables().isEmpty() || target.tables().indexOf(',') >= 0) return;
         if (map.version() != version) forgetDropped();
         TableFigures its = byTable.computeIfAbsent(target.tables(), _ -> new TableFigures());
-        long nanos = env.monotonicNanos() - sinceNanos;
         if (hasWritten) its.writes().record(nanos);
         else if (target.demand().isLinearizable()) its.reads().record(nanos);
     }

@@ -65,6 +65,16 @@ final class PartitionReplies {
     private int heldCount;
     /// Time of the last check for replies that have waited too long.
     private long gaveUpNanos;
+    /// The time of this turn's first held reply, which stands for the others; valid while `isTurnTimed`.
+    private long heldNanos;
+
+    private boolean isTurnTimed;
+
+    /// The connection of the last delivery in `ready`, and when that was added; null if it is of another kind.
+    private @Nullable Connection lastReady;
+
+    private long readyNanos;
+
     /// Deliveries of released replies that are still to be made.
     private final ArrayDeque<Runnable> ready = new ArrayDeque<>();
 
@@ -119,15 +129,30 @@ final class PartitionReplies {
     ///
     /// @param seen newest offset that the request has seen; 0 if none
     /// @param done offset of what the request has written; 0 if nothing
-    void hold(Request request, Reply reply, long seen, long done) {
+    /// @return false if the reply had nothing to wait for
+    boolean hold(Request request, Reply reply, long seen, long done) {
         Target target = request.target();
         long version = done > 0 ? done : Math.max(seen, replica.log().committed());
-        PendingReply waiting = PendingReply.waiting(reply, done > 0)
-                .at(request.connection(), version)
-                .of(request, env.monotonicNanos());
-        gate.answer(request.connection(), waiting);
-        held.hold(waiting, target.demand(), seen, done, target.mayWrite());
+        PendingReply pending = PendingReply.waiting(reply, done > 0).at(request.connection(), version);
+        if (done == 0 && !(reply instanceof Reply.Later) && held.isFree(target.demand(), seen, target.mayWrite())) {
+            acknowledged(request, pending);
+            figures.answered(target, false, 0);
+            pending.release();
+            gate.answer(request.connection(), pending);
+            return false;
+        }
+        if (!isTurnTimed) heldNanos = env.monotonicNanos();
+        isTurnTimed = true;
+        gate.answer(request.connection(), pending.of(request, heldNanos));
+        held.hold(pending, target.demand(), seen, done, target.mayWrite());
         heldCount++;
+        return true;
+    }
+
+    /// Releases the replies whose conditions are met; to be called after each turn in which one was held.
+    void endTurn() {
+        isTurnTimed = false;
+        held.release();
     }
 
     /// See [PartitionLog#acknowledge].
@@ -141,7 +166,7 @@ final class PartitionReplies {
     void answerShown(Request request, Reply reply) {
         long shown = request.shownOffset() == Long.MAX_VALUE ? state.offset() : request.shownOffset();
         Request.Confirmed confirmed = request.confirmed();
-        if (confirmed != null) figures.answered(request.target(), false, confirmed.askedNanos());
+        if (confirmed != null) figures.answered(request.target(), false, env.monotonicNanos() - confirmed.askedNanos());
         gate.answer(request.connection(), got(request, PendingReply.released(reply), shown, List.of()));
     }
 
@@ -190,19 +215,27 @@ final class PartitionReplies {
     }
 
     private void release(PendingReply reply) {
-        Reign reign = replica.reign();
-        Target target = reply.request().target();
-        boolean isSynced = target.demand().isSynced();
-        List<NodeId> holders = reply.done() == 0 || reign == null ? List.of() : reign.holders(reply.done(), isSynced);
-        got(reply.request(), reply, reply.seen(), holders);
-        SessionState.of(reply.connection()).wrote(partition, reply.receipt(), isSynced, target.mayWrite());
-        figures.answered(target, reply.done() > 0, reply.sinceNanos());
+        acknowledged(reply.request(), reply);
+        long nowNanos;
         if (reply.reply() instanceof Reply.Later later) {
             releaseAfter(later, reply);
-            return;
+            nowNanos = env.monotonicNanos();
+        } else {
+            reply.release();
+            deliverSoon(reply.connection());
+            nowNanos = readyNanos;
         }
-        reply.release();
-        deliverSoon(reply.connection());
+        figures.answered(reply.request().target(), reply.done() > 0, Math.max(0, nowNanos - reply.sinceNanos()));
+    }
+
+    /// Gives its receipt to a reply whose conditions are met.
+    private void acknowledged(Request request, PendingReply reply) {
+        Reign reign = replica.reign();
+        Target target = request.target();
+        boolean isSynced = target.demand().isSynced();
+        List<NodeId> holders = reply.done() == 0 || reign == null ? List.of() : reign.holders(reply.done(), isSynced);
+        got(request, reply, reply.seen(), holders);
+        SessionState.of(request.connection()).wrote(partition, reply.receipt(), isSynced, target.mayWrite());
     }
 
     /// Begins the deferred work of an acknowledged request, and releases the reply at its end.
@@ -254,16 +287,23 @@ final class PartitionReplies {
     /// Delivers replies after the current step of the replica, because a client may send its next request from
     /// inside the delivery.
     private void deliverSoon(Connection connection) {
+        if (connection.equals(lastReady)) return;
         soon(() -> gate.deliver(connection));
+        lastReady = connection;
+        readyNanos = env.monotonicNanos();
     }
 
     private void soon(Runnable delivery) {
         if (ready.isEmpty()) env.schedule(0, this::deliver);
         ready.add(delivery);
+        lastReady = null;
     }
 
     private void deliver() {
-        for (int count = ready.size(); count > 0; count--) ready.remove().run();
+        for (int count = ready.size(); count > 0; count--) {
+            lastReady = null;
+            ready.remove().run();
+        }
         if (!ready.isEmpty()) env.schedule(0, this::deliver);
     }
 }

@@ -242,7 +242,6 @@ final class ReplicatedLog implements AcknowledgingLog {
         // The receipt of a read has to cover the position that its session does not know.
         SessionMark needs = CausalRequests.needed(request);
         boolean seesAll = needs != null && needs.isOpen() && !request.target().mayWrite();
-        replies.hold(request, reply, seesAll ? replica.log().end().offset() : seen, done);
-        touch.run();
+        if (replies.hold(request, reply, seesAll ? replica.log().end().offset() : seen, done)) touch.run();
     }
 }

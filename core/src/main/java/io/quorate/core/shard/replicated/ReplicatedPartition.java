@@ -230,7 +230,7 @@ public final class ReplicatedPartition implements HostedReplica {
     public void endTurn() {
         state.advance();
         state.look();
-        replies.held().release();
+        replies.endTurn();
         feed.settled(partition);
         replica.sendGathered();
         partition.brake().set(WriteBrake.Cause.REPLICA, replica.backlogs().isBraking());
@@ -256,7 +256,7 @@ public final class ReplicatedPartition implements HostedReplica {
         WriteSet writeSet = hasEffects ? WriteSet.decode(new ByteSource(entry.payload())) : NO_EFFECTS;
         LongFunction<OptionalLong> ages = state::ageNanos;
         for (PartitionObserver each : observers) each.applied(writeSet, ages);
-        partition.becomeNewest(entry.offset(), writeSet);
+        partition.follow(entry.offset(), writeSet);
     }
 
     private void witness(Entry entry) {

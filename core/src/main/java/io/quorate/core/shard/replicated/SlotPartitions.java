@@ -165,6 +165,12 @@ final class SlotPartitions implements Partitions {
     }
 
     @Override
+    public @Nullable Partition sole() {
+        Partition only = isUndivided() ? find(map.partitions().getFirst().partition()) : null;
+        return only != null && only.log().epoch() != 0 ? only : null;
+    }
+
+    @Override
     public int replicaCount(int partition) {
         return map.replicasOf(partition).size();
     }

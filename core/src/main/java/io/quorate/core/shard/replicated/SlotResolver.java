@@ -42,6 +42,7 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
     private static final String OTHER_TABLES = "TRYAGAIN the keys have moved to another table: nothing was done";
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // the map has one object for each table
     public Target targetOf(Request request) {
         partitions.takeTimes();
         Connection connection = request.connection();
@@ -82,9 +83,11 @@ record SlotResolver(SlotMap map, SlotPartitions partitions) implements TargetRes
         boolean isCausal = SessionState.asksForCausal(request);
         Demand demand = SlotPartitions.NONE;
         String tables = "";
+        boolean isOnly = keys.size() == 1;
+        boolean areTogether = !isOnly && maySpan && partitions.isUndivided();
         for (byte[] key : keys) {
-            boolean isOnly = keys.size() == 1;
             Table table = isOnly ? first : map.tableOf(key);
+            if (areTogether && table == first && !tables.isEmpty()) continue;
             int own = isOnly ? slot : HashSlot.of(key);
             // Another node sends the parts of split commands, with keys from several slots of one partition.
             boolean mayDiffer = maySpan

@@ -518,7 +518,11 @@ public final class TableMap implements SlotMap {
     @SuppressWarnings("ReferenceEquality") // unchanged metadata is the same object, and this runs for every key
     private void refresh() {
         Metadata now = newest.get();
-        if (now == known) return;
+        if (now != known) learn(now); // apart, so that the JIT inlines the comparison
+    }
+
+    @SuppressWarnings("ReferenceEquality") // as above
+    private void learn(Metadata now) {
         boolean isNews =
                 now.tables() != known.tables() || !placementsOf(now).equals(placementsOf(known)) || hasOtherSpans(now);
         if (now.placements() != known.placements()) {

@@ -11,6 +11,7 @@ import io.quorate.core.identity.ShardId;
 import io.quorate.core.log.Assignment;
 import io.quorate.core.log.CommitLogJournal;
 import io.quorate.core.log.Confirmations;
+import io.quorate.core.log.LeaseClock;
 import io.quorate.core.log.LeaseTerms;
 import io.quorate.core.log.Message;
 import io.quorate.core.log.MessageCodec;
@@ -67,6 +68,9 @@ public final class Replicas {
     /// load, the next entry usually carries it.
     private static final long TELL_UNTOLD_NANOS = 20_000_000;
 
+    /// A leader that spares some nodes asks them once the others have been silent for one or two times this long.
+    private static final long SPARING_NANOS = 2_000_000;
+
     private final NodeEnv env;
     private final HostedReplica.Maker<?> maker;
     private final CommitLog log;
@@ -91,6 +95,7 @@ public final class Replicas {
     /// Partitions for which time matters, see [Hosted#isAtRest()].
     private final PartitionSet restless = new PartitionSet();
     private int tickCount;
+    private boolean isLookDue;
 
     private Runnable turnEnded = () -> {};
     private BooleanSupplier isOverrun = () -> false;
@@ -134,7 +139,8 @@ public final class Replicas {
         this.outbox = new Outbox(shard, env, rules);
         // The wall clock may be set, forwards and back, so it must not time leases.
         LongSupplier clock = rules.hold(Rule.LEASE_IS_MONOTONIC) ? env::monotonicNanos : () -> env.wallMicros() * 1_000;
-        confirmations = new Confirmations(self, this::send, leaseTerms, clock, rules);
+        confirmations =
+                new Confirmations(self, this::send, leaseTerms, clock, new LeaseClock(clock, env::wallMicros), rules);
         disks = new FullDisks(this, env, node -> isReachable.test(node));
         relays = new Relays(self.node(), this, node -> isReachable.test(node));
     }
@@ -558,6 +564,7 @@ public final class Replicas {
         tellUntoldLater();
         turnEnded.run();
         confirmations.endTurn();
+        lookLater();
         outbox.flushLocal();
         log.endTurn();
         syncTimes.look(log, nowNanos);
@@ -573,6 +580,16 @@ public final class Replicas {
             isTellingDue = false;
             for (int number : untold.takeAll()) host(number).tellUntold();
             endTurnSoon();
+        });
+    }
+
+    private void lookLater() {
+        if (isLookDue || !confirmations.isSparing()) return;
+        isLookDue = true;
+        env.schedule(SPARING_NANOS, () -> {
+            isLookDue = false;
+            if (confirmations.look()) endTurnSoon();
+            else lookLater();
         });
     }
 
