@@ -62,6 +62,24 @@ class RowsTest {
         }
     }
 
+    @Test
+    void aFollowerCachesOnlyTheRowsThatWereRead() {
+        var memory = new RowMemory(1 << 20);
+        var store = new HandStore();
+        store.isWarm = true;
+        var rows = new Rows(store, PARTITION, memory, Rules.ALL);
+        RowKey read = Key.of(new byte[] {1}).element(1, new byte[] {1});
+        RowKey unread = Key.of(new byte[] {1}).element(1, new byte[] {2});
+        assertThat(rows.find(read)).matches(Version::isAbsent);
+
+        byte[] value = {7};
+        rows.follow(1, new WriteSet(1, 0, 0, List.of(new Change.Put(read, value), new Change.Put(unread, value))));
+
+        assertThat(memory.cachedRowCount()).isOne();
+        for (RowKey row : List.of(read, unread))
+            assertThat(rows.find(row)).matches(its -> Arrays.equals(its.value(), value));
+    }
+
     /// A random sequence of writes, applied batches and slow fetches, compared with a map.
     private static final class Story {
         /// A request that waits for its fetches.

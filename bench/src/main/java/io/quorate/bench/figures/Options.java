@@ -49,6 +49,7 @@ public final class Options {
     }
 
     private static boolean isPartOf(String name, String text) {
+        if (text.isBlank()) return false;
         if (text.endsWith("*")) return name.regionMatches(true, 0, text, 0, text.length() - 1);
         return name.toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT));
     }

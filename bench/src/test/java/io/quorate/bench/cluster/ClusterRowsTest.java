@@ -19,6 +19,7 @@ class ClusterRowsTest {
                 .containsExactly("idle", "leaderless r=2", "leaderless r=1");
         assertThatThrownBy(() -> select("erase"))
                 .hasMessageStartingWith("--only: erase (must be one of idle, write 64, ");
+        assertThatThrownBy(() -> select("idle", "")).hasMessageContaining("must be one of");
     }
 
     @Test

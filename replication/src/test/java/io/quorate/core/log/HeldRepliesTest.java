@@ -35,6 +35,26 @@ class HeldRepliesTest {
     }
 
     @Test
+    void onlyAReadOfCommittedEntriesThatNeedsNoRoundIsFree() {
+        long offset = write("done", STRONG);
+        assertThat(held.replies().isFree(EVENTUAL, offset, false)).isFalse();
+        cluster.sync(1).say().sync(2).say();
+        assertThat(held.replies().isFree(EVENTUAL, offset, false)).isTrue();
+        assertThat(held.replies().isFree(EVENTUAL, offset, true)).as("a write that has failed").isFalse();
+        assertThat(held.replies().isFree(STRONG, offset, false)).isFalse();
+    }
+
+    @Test
+    void aReplyForAnEarlierEntryDoesNotWaitBehindThoseForLaterOnes() {
+        long first = write("first", STRONG);
+        cluster.sync(1).say();
+        write("second", STRONG);
+        held.hold("read", EVENTUAL, first, 0, false);
+        cluster.sync(2).say();
+        assertThat(released()).containsExactly("first", "read");
+    }
+
+    @Test
     void aStrongWriteWaitsForTheSyncsOfAMajority() {
         write("done", STRONG);
         cluster.sync(1).say().write(2).write(3).say();

@@ -1,5 +1,7 @@
 package io.quorate.core.command.zset;
 
+import org.junit.jupiter.api.Test;
+
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,6 +38,24 @@ class AmendingTest {
         run(runner, "SADD set m1");
         run(runner, "ZREMRANGEBYSCORE large 100 150");
         run(runner, "EXPIRE large 1000");
+    }
+
+    private static int addedRows(String line) {
+        var runner = new CommandRunner(CommandRunner.Where.STORE, 1 << 20);
+        fill(runner);
+        run(runner, "PERSIST large");
+        int before = runner.storedRows().size();
+        run(runner, line);
+        return runner.storedRows().size() - before;
+    }
+
+    /// A set that is built anew has fuller buckets than one that has grown, and so fewer rows.
+    @Test
+    void onlyASourceWithUnchangedScoresIsCopied() {
+        int copied = addedRows("COPY large to");
+        assertThat(addedRows("ZUNIONSTORE to 1 large")).isEqualTo(copied);
+        assertThat(addedRows("ZDIFFSTORE to 2 large absent")).isEqualTo(copied);
+        assertThat(addedRows("ZUNIONSTORE to 1 large WEIGHTS 2")).isLessThan(copied);
     }
 
     @ParameterizedTest
