@@ -308,7 +308,7 @@ final class ShardHost implements Host {
                 BUFFERED_SYNC_INTERVAL,
                 memory.readBytesMax(),
                 memory.writeBytesMax(),
-                memory.spareRangeBytes() / shardCount);
+                memory.rangeBytesMax() / shardCount);
     }
 
     private void sampleLatency(Configuration configuration) {

@@ -502,8 +502,10 @@ abstract sealed class RowTransaction permits Transaction {
     }
 
     /// The row that was [added behind][#follow] a row under the same stamp; null if it is not known.
-    public final @Nullable RowKey successor(long stamp, RowKey row) {
-        return rows.memory().successors().of(partition(), stamp, row);
+    ///
+    /// @param first rows before this one are left over from removals, and do not count
+    public final @Nullable RowKey successor(long stamp, RowKey row, RowKey first) {
+        return seesNewest() ? rows.successor(stamp, row, first) : null;
     }
 
     /// Remembers that a row was added at the end of its range. A run over several partitions remembers nothing: its

@@ -140,6 +140,15 @@ public final class Rows {
         return number;
     }
 
+    /// See [Transaction#successor].
+    @Nullable
+    RowKey successor(long stamp, RowKey row, RowKey first) {
+        RowKey next = memory.successors().of(partition, stamp, row);
+        CacheAudit audit = next == null ? null : audit();
+        if (next != null && audit != null) audit.checkCount(row.compareTo(first) < 0 ? first : Scan.behind(row), next, 0);
+        return next;
+    }
+
     /// Null unless the store has all its rows at hand.
     private @Nullable CacheAudit audit() {
         SortedMap<RowKey, byte[]> applied = store.shown(partition);

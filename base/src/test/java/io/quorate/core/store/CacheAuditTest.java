@@ -62,6 +62,17 @@ class CacheAuditTest {
     }
 
     @Test
+    void aSuccessor() {
+        rows.memory().successors().add(0, 7, key(1), key(3));
+        assertThat(rows.successor(7, key(1), key(0))).isEqualTo(key(3));
+        rows.memory().successors().add(0, 7, key(1), key(4));
+        assertThat(rows.successor(7, key(1), key(4))).as("behind rows that are left over").isEqualTo(key(4));
+        assertThatIllegalStateException()
+                .isThrownBy(() -> rows.successor(7, key(1), key(0)))
+                .withMessageContaining("0 rows instead of 1");
+    }
+
+    @Test
     void aLongValue() {
         store.rows(0).put(key(20), new byte[HotRows.VALUE_BYTES_MIN]);
         for (int i = 0; i <= HotRows.READS_MIN; i++)

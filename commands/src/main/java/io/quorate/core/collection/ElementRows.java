@@ -191,8 +191,8 @@ record ElementRows(Transaction transaction, Key key, long generation) {
 
     /// The element that was added behind another one, which was the last then; null if it is not known.
     @Nullable
-    Element successor(long stamp, byte[] element) {
-        RowKey row = transaction.successor(stamp, key.element(generation, element));
+    Element successor(long stamp, byte[] element, byte[] first) {
+        RowKey row = transaction.successor(stamp, key.element(generation, element), key.element(generation, first));
         byte[] value = row == null ? null : transaction.row(row).orElse(null);
         return row == null || value == null ? null : element(row, value);
     }

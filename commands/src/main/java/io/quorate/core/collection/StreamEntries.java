@@ -192,7 +192,7 @@ public final class StreamEntries {
         List<StreamEntry> found = new ArrayList<>();
         StreamId at = id;
         while (found.size() < Math.min(countMax, FOLLOWED_MAX) && at.isBelow(last)) {
-            Element next = rows.successor(groupNumber, at.behind(ENTRY));
+            Element next = rows.successor(groupNumber, at.behind(ENTRY), first.behind(ENTRY));
             if (next == null) break;
             at = StreamId.atEnd(next.key());
             if (at.isBelow(first)) break;

@@ -14,7 +14,7 @@ import java.time.Duration;
 /// @param readBytesMax most bytes of rows that a command may read
 /// @param writeBytesMax most bytes of rows that a command may write
 /// @param readRowsMax most rows that are fetched for a command
-/// @param spareRangeBytes heap that the node can spare for the cache of ranges; see [#rangeBytesMax()]
+/// @param plannedRangeBytes this shard's part of the node's heap for cached ranges; 0 if there is no plan
 public record ShardConfig(
         Durability durability,
         long rowCacheBytesMax,
@@ -24,7 +24,7 @@ public record ShardConfig(
         long readBytesMax,
         long writeBytesMax,
         long readRowsMax,
-        long spareRangeBytes) {
+        long plannedRangeBytes) {
     /// So many rows may be read, however few bytes.
     private static final long READ_ROWS_LEAST = 100_000;
 
@@ -63,7 +63,7 @@ public record ShardConfig(
             Duration bufferedSyncInterval,
             long readBytesMax,
             long writeBytesMax,
-            long spareRangeBytes) {
+            long plannedRangeBytes) {
         this(
                 durability,
                 rowCacheBytesMax,
@@ -73,12 +73,12 @@ public record ShardConfig(
                 readBytesMax,
                 writeBytesMax,
                 Math.max(READ_ROWS_LEAST, readBytesMax / Fetched.ROW_BYTES),
-                spareRangeBytes);
+                plannedRangeBytes);
     }
 
     /// Heap for the cache of ranges, bytes.
     public long rangeBytesMax() {
-        return Math.max(spareRangeBytes, RowMemory.rangeBytesMax(readBytesMax));
+        return plannedRangeBytes > 0 ? plannedRangeBytes : RowMemory.rangeBytesMax(readBytesMax);
     }
 
     /// The same configuration with another `readBytesMax`.
@@ -92,7 +92,7 @@ public record ShardConfig(
                 bytesMax,
                 writeBytesMax,
                 readRowsMax,
-                spareRangeBytes);
+                plannedRangeBytes);
     }
 
     /// The same configuration with another `writeBytesMax`.
@@ -106,7 +106,7 @@ public record ShardConfig(
                 readBytesMax,
                 bytesMax,
                 readRowsMax,
-                spareRangeBytes);
+                plannedRangeBytes);
     }
 
     public ShardConfig {

@@ -424,7 +424,7 @@ public final class Confirmations {
         }
     }
 
-    /// All state that determines future behaviour.
+    /// All state that determines future behaviour, except for the [SparedPeers], which only delay questions.
     @Override
     public String toString() {
         return "promises " + promises + " peers " + peers + " reigns " + reigns + " waiting " + waiting.keySet()

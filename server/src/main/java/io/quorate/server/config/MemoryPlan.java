@@ -168,7 +168,7 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
                 rangeBytesMax());
     }
 
-    /// The sum of the shares that lie on the heap. The cache of ranges counts as on a node alone, where it is largest.
+    /// The sum of the shares that lie on the heap. 
     long wantedHeapBytes(Configuration fitted) {
         return fitted.get(Keys.ROWS_BACKLOG_BYTES)
                 + fitted.get(Keys.CLIENTS_BYTES_MAX)
@@ -177,13 +177,10 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
                 + RowMemory.hotBytesMax(rangeBytesMax());
     }
 
-    private long rangeBytesMax() {
-        return Math.max(spareRangeBytes(), RowMemory.rangeBytesMax(readBytesMax()));
-    }
-
-    /// The heap for the cached ranges of all shards, where it exceeds the least that each shard gets.
-    public long spareRangeBytes() {
-        return Math.clamp((heapBytes - TIGHT_HEAP_BYTES) / RANGE_SHARE, 0, RANGE_BYTES_MAX);
+    /// The heap for the cached ranges of all shards together.
+    public long rangeBytesMax() {
+        long spareBytes = Math.clamp((heapBytes - TIGHT_HEAP_BYTES) / RANGE_SHARE, 0, RANGE_BYTES_MAX);
+        return Math.max(spareBytes, RowMemory.rangeBytesMax(readBytesMax()));
     }
 
     private void warn(Configuration fitted) {
