@@ -61,7 +61,7 @@ public final class MetadataReach {
                 .toList();
     }
 
-    /// True if another node is known to have reached an index.
+    /// True if all other shards of a node are known to have reached an index.
     boolean hasReached(NodeId node, long index) {
         return lacking(List.of(node), index).isEmpty();
     }

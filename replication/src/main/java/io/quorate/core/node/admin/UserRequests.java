@@ -168,7 +168,9 @@ public final class UserRequests {
 
         @Override
         public Outcome made(long index) {
-            if (!needsAll || unaware(index).isEmpty()) return new Outcome.Made(unaware(index));
+            // Another shard of this node may be stuck.
+            List<String> behind = members(node -> !reach.hasReached(node, index));
+            if (!needsAll || unaware(index).isEmpty()) return new Outcome.Made(behind);
             return new Outcome.Uncertain("the change is made, but " + String.join(", ", unaware(index))
                     + " may go by its own settings until in reach of a majority again");
         }
@@ -211,10 +213,12 @@ public final class UserRequests {
 
     /// Names of some of the other members.
     private List<String> others(Predicate<NodeId> which) {
+        return members(node -> !node.equals(self) && which.test(node));
+    }
+
+    private List<String> members(Predicate<NodeId> which) {
         return metadata.get().members().byId().values().stream()
-                .filter(member ->
-                        !member.is(Member.State.REMOVED) && !member.id().equals(self))
-                .filter(member -> which.test(member.id()))
+                .filter(member -> !member.is(Member.State.REMOVED) && which.test(member.id()))
                 .map(member -> member.description().name())
                 .toList();
     }

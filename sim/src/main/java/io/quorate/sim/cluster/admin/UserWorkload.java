@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 
 /// Users that are created and deleted through any node, each with the right to one key. Checked:
 ///
-/// - A node that has made a change, or has started and lets clients in, knows all earlier changes.
+/// - A node that has made a change, or has started and lets clients in, knows all earlier changes. Only a node that
+///   names itself as unconfirmed may have a shard that does not.
 /// - No user ever writes another key.
 /// - In the end all nodes have just the acknowledged users, and only those can write.
 public final class UserWorkload implements ClusterWorkload {
@@ -81,7 +82,10 @@ public final class UserWorkload implements ClusterWorkload {
             }
             run.count(CHANGED);
             edit.outcome().accept(Reply.OK);
-            for (SimShard each : process.shards()) if (each.node().isInUse()) read.accept(namesAt(each));
+            String own = shard.node().metadata().members().nameOf(process.self().node());
+            boolean isConfirmed = !((ClusterUsers.Outcome.Done) outcome).unaware().contains(own);
+            for (SimShard each : isConfirmed ? process.shards() : List.of(shard))
+                if (each.node().isInUse()) read.accept(namesAt(each));
         };
         process.life()
                 .after(

@@ -1,5 +1,9 @@
 package io.quorate.sim.cluster.all;
 
+import io.quorate.core.acl.Account;
+
+import io.quorate.core.users.ClusterUsers;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -51,6 +55,21 @@ class ShardStoryTest {
     void aStoryFailsWithoutItsRule(Rule rule) {
         storyOf(rule).accept(Rules.ALL);
         assertThatThrownBy(() -> storyOf(rule).accept(Rules.without(rule))).isInstanceOf(AssertionError.class);
+    }
+
+    @Test
+    void aChangeOfUsersNamesItsOwnNodeAsUnconfirmedIfAShardThereIsStuck() {
+        Story story = story(Rules.ALL, 4, 4);
+        NodeProcess process = story.controller().running();
+        List<ClusterUsers.Outcome> outcomes = new ArrayList<>();
+        process.holdMail(3, 30 * Story.SECOND);
+
+        process.runtime().users().change(all -> all.with(Account.restore("anna", List.of())), outcomes::add);
+        story.await(() -> !outcomes.isEmpty());
+
+        assertThat(outcomes.getFirst())
+                .isInstanceOfSatisfying(ClusterUsers.Outcome.Done.class, done -> assertThat(done.unaware())
+                        .contains(story.now().members().nameOf(process.self().node())));
     }
 
     private static void aLateShardKnowsATableOnceItIsCreated(Rules rules) {
