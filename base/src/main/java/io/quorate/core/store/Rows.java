@@ -145,7 +145,8 @@ public final class Rows {
     RowKey successor(long stamp, RowKey row, RowKey first) {
         RowKey next = memory.successors().of(partition, stamp, row);
         CacheAudit audit = next == null ? null : audit();
-        if (next != null && audit != null) audit.checkCount(row.compareTo(first) < 0 ? first : Scan.behind(row), next, 0);
+        if (next != null && audit != null)
+            audit.checkCount(row.compareTo(first) < 0 ? first : Scan.behind(row), next, 0);
         return next;
     }
 

@@ -66,7 +66,9 @@ class CacheAuditTest {
         rows.memory().successors().add(0, 7, key(1), key(3));
         assertThat(rows.successor(7, key(1), key(0))).isEqualTo(key(3));
         rows.memory().successors().add(0, 7, key(1), key(4));
-        assertThat(rows.successor(7, key(1), key(4))).as("behind rows that are left over").isEqualTo(key(4));
+        assertThat(rows.successor(7, key(1), key(4)))
+                .as("behind rows that are left over")
+                .isEqualTo(key(4));
         assertThatIllegalStateException()
                 .isThrownBy(() -> rows.successor(7, key(1), key(0)))
                 .withMessageContaining("0 rows instead of 1");

@@ -40,7 +40,9 @@ class HeldRepliesTest {
         assertThat(held.replies().isFree(EVENTUAL, offset, false)).isFalse();
         cluster.sync(1).say().sync(2).say();
         assertThat(held.replies().isFree(EVENTUAL, offset, false)).isTrue();
-        assertThat(held.replies().isFree(EVENTUAL, offset, true)).as("a write that has failed").isFalse();
+        assertThat(held.replies().isFree(EVENTUAL, offset, true))
+                .as("a write that has failed")
+                .isFalse();
         assertThat(held.replies().isFree(STRONG, offset, false)).isFalse();
     }
 

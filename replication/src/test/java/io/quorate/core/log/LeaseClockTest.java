@@ -1,13 +1,10 @@
 package io.quorate.core.log;
 
-import io.quorate.core.rule.Rules;
-
-import io.quorate.core.identity.ProcessId;
-
-import io.quorate.core.identity.NodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
+import io.quorate.core.rule.Rules;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -34,7 +31,8 @@ class LeaseClockTest implements Confirmations.Reader {
 
     private Confirmations confirmations(ProcessId self) {
         var held = new LeaseClock(() -> monotonicNanos, () -> wallNanos / 1_000);
-        return new Confirmations(self, (_, message) -> sent.add(message), LeaseTerms.DEFAULT, () -> monotonicNanos, held, Rules.ALL);
+        return new Confirmations(
+                self, (_, message) -> sent.add(message), LeaseTerms.DEFAULT, () -> monotonicNanos, held, Rules.ALL);
     }
 
     private Confirmations.Reads lead() {

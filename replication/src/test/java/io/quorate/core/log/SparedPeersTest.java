@@ -1,17 +1,13 @@
 package io.quorate.core.log;
 
-import java.util.Objects;
-
-import io.quorate.core.rule.Rules;
-
-import io.quorate.core.identity.ProcessId;
-
-import io.quorate.core.identity.NodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.identity.NodeId;
+import io.quorate.core.identity.ProcessId;
+import io.quorate.core.rule.Rules;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -23,7 +19,11 @@ class SparedPeersTest implements Confirmations.Reader {
 
     private final SortedMap<Long, ShardMessage> questions = new TreeMap<>();
     private final Confirmations leader = new Confirmations(
-            new ProcessId(LEADER, 1), (to, message) -> questions.put(to.value(), message), LeaseTerms.NONE, () -> 0, Rules.ALL);
+            new ProcessId(LEADER, 1),
+            (to, message) -> questions.put(to.value(), message),
+            LeaseTerms.NONE,
+            () -> 0,
+            Rules.ALL);
 
     @Override
     public void confirmed() {}
@@ -41,7 +41,11 @@ class SparedPeersTest implements Confirmations.Reader {
     private void answer(long number) {
         var node = new NodeId(number);
         var follower = new Confirmations(
-                new ProcessId(node, 1), (_, message) -> leader.receive(node, message), LeaseTerms.NONE, () -> 0, Rules.ALL);
+                new ProcessId(node, 1),
+                (_, message) -> leader.receive(node, message),
+                LeaseTerms.NONE,
+                () -> 0,
+                Rules.ALL);
         follower.receive(LEADER, Objects.requireNonNull(questions.remove(number)));
         leader.endTurn();
     }

@@ -168,7 +168,7 @@ public record MemoryPlan(long memoryBytes, long heapBytes) {
                 rangeBytesMax());
     }
 
-    /// The sum of the shares that lie on the heap. 
+    /// The sum of the shares that lie on the heap.
     long wantedHeapBytes(Configuration fitted) {
         return fitted.get(Keys.ROWS_BACKLOG_BYTES)
                 + fitted.get(Keys.CLIENTS_BYTES_MAX)

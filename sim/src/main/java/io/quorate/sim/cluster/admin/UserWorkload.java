@@ -83,7 +83,8 @@ public final class UserWorkload implements ClusterWorkload {
             run.count(CHANGED);
             edit.outcome().accept(Reply.OK);
             String own = shard.node().metadata().members().nameOf(process.self().node());
-            boolean isConfirmed = !((ClusterUsers.Outcome.Done) outcome).unaware().contains(own);
+            boolean isConfirmed =
+                    !((ClusterUsers.Outcome.Done) outcome).unaware().contains(own);
             for (SimShard each : isConfirmed ? process.shards() : List.of(shard))
                 if (each.node().isInUse()) read.accept(namesAt(each));
         };

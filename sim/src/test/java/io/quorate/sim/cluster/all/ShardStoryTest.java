@@ -1,12 +1,9 @@
 package io.quorate.sim.cluster.all;
 
-import io.quorate.core.acl.Account;
-
-import io.quorate.core.users.ClusterUsers;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.core.acl.Account;
 import io.quorate.core.command.Reply;
 import io.quorate.core.control.metadata.PartitionId;
 import io.quorate.core.control.metadata.TableEntry;
@@ -17,6 +14,7 @@ import io.quorate.core.rule.Rule;
 import io.quorate.core.rule.Rules;
 import io.quorate.core.shard.request.Client;
 import io.quorate.core.shard.request.Connection;
+import io.quorate.core.users.ClusterUsers;
 import io.quorate.sim.cluster.harness.Draws;
 import io.quorate.sim.cluster.harness.SimNode;
 import io.quorate.sim.cluster.node.Convergence;
@@ -68,8 +66,12 @@ class ShardStoryTest {
         story.await(() -> !outcomes.isEmpty());
 
         assertThat(outcomes.getFirst())
-                .isInstanceOfSatisfying(ClusterUsers.Outcome.Done.class, done -> assertThat(done.unaware())
-                        .contains(story.now().members().nameOf(process.self().node())));
+                .isInstanceOfSatisfying(
+                        ClusterUsers.Outcome.Done.class,
+                        done -> assertThat(done.unaware())
+                                .contains(story.now()
+                                        .members()
+                                        .nameOf(process.self().node())));
     }
 
     private static void aLateShardKnowsATableOnceItIsCreated(Rules rules) {
