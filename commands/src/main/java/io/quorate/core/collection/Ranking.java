@@ -399,8 +399,9 @@ public final class Ranking implements Ranked {
     /// Removes the members of some ranks as one of the [Cuts]. It reads them, but writes only their counts. The
     /// transaction must not read the set afterwards, except to [#save()] it. Parameters as of [#range].
     ///
-    /// @return false if nothing was done, because a limit would be passed
+    /// @return false if nothing was done, because the members lie in the head or a limit would be passed
     public boolean tryCut(long from, long to) {
+        if (few != null) return false;
         long bytes = head.has(Traits.LONG) ? head.bytes() : (to - from) * (Long.BYTES + Traits.SHORT_BYTES_MAX);
         if (count() - (to - from) <= CollectionHead.GATHERED_COUNT_MAX || !transaction.hasRoomForRows(to - from, bytes))
             return false;

@@ -13,6 +13,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -32,6 +33,17 @@ class CuttingTest {
 
     private static String many(int count, IntFunction<String> words) {
         return IntStream.range(0, count).mapToObj(words).collect(Collectors.joining());
+    }
+
+    @Test
+    void membersThatLieInTheHeadAreRemovedThere() {
+        var runner = new CommandRunner(CommandRunner.Where.STORE, new CommandLimits(1 << 20, 2, 1 << 20));
+        run(runner, "ZADD z" + many(100, i -> " " + i + " m" + i));
+        String rest = run(runner, "ZRANGE z 33 -1");
+
+        run(runner, "ZREMRANGEBYRANK z 0 32");
+
+        assertThat(run(runner, "ZRANGE z 0 -1")).isEqualTo(rest);
     }
 
     @ParameterizedTest
