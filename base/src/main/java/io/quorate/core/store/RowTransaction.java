@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The rows that a [Transaction] reads and writes; knows nothing of keys and deadlines.
@@ -407,9 +408,10 @@ abstract sealed class RowTransaction permits Transaction {
     ///
     /// @param first the transaction sees no row between `from` and this key
     /// @param bytes approximate size of all rows of the range
-    public final void fill(RowKey from, RowKey first, RowKey to, long bytes) {
-        if (seesNewest() && !isOfOwnGeneration(from))
-            rows.fill(from, hasChanged(from, first) ? from : first, to, bytes);
+    public final void fill(RowKey from, Supplier<RowKey> first, RowKey to, long bytes) {
+        if (!seesNewest() || isOfOwnGeneration(from) || !rows.wantsFill(from, bytes)) return;
+        RowKey found = first.get();
+        rows.fill(from, hasChanged(from, found) ? from : found, to);
     }
 
     /// Number of rows with `from <= key < to`, in logarithmic time; -1 unless the range is cached.

@@ -310,14 +310,21 @@ public final class Rows {
             cacheAhead(from, to);
     }
 
-    /// Caches some more of a collection's rows with `from <= key < to`, if the collection has often missed the cache
-    /// lately, and fits into it.
+    /// Counts a miss of the collection whose rows begin at a key. True if it has often missed the cache lately, and
+    /// fits
+    /// into it.
+    ///
+    /// @param bytes approximate size of all its rows
+    boolean wantsFill(RowKey from, long bytes) {
+        RangeCache shared = memory.ranges();
+        return bytes <= shared.hotBytesMax() && shared.isOftenMissed(from) && shared.admitsHot();
+    }
+
+    /// Caches some more of a collection's rows with `from <= key < to`.
     ///
     /// @param first no row lies between `from` and this key
-    /// @param bytes approximate size of all rows of the range
-    void fill(RowKey from, RowKey first, RowKey to, long bytes) {
+    void fill(RowKey from, RowKey first, RowKey to) {
         RangeCache shared = memory.ranges();
-        if (bytes > shared.hotBytesMax() || !shared.isOftenMissed(from) || !shared.admitsHot()) return;
         ranges.add(from, first, List.of());
         for (int piece = 0; piece < FILLED_PIECES && shared.admitsHot(); piece++) {
             RowKey next = ranges.firstUncached(from);

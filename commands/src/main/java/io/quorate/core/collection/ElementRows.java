@@ -10,6 +10,7 @@ import io.quorate.core.store.Transaction;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The rows of one generation, as a transaction sees and changes them.
@@ -140,9 +141,9 @@ record ElementRows(Transaction transaction, Key key, long generation) {
     ///
     /// @param first no element lies between `from` and this one
     /// @param extent of the elements in the range
-    void fill(byte[] from, byte[] first, byte[] to, Extent extent) {
+    void fill(byte[] from, Supplier<byte[]> first, byte[] to, Extent extent) {
         long bytes = extent.bytes() + extent.count() * CACHED_ROW_BYTES;
-        transaction.fill(key.element(generation, from), key.element(generation, first), end(to), bytes);
+        transaction.fill(key.element(generation, from), () -> key.element(generation, first.get()), end(to), bytes);
     }
 
     /// As [#range], but only the elements of one page, whose bytes are bounded. Empty only if the range is.

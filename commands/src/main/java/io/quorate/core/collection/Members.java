@@ -371,7 +371,7 @@ public final class Members {
         if (few != null) return member(few, (int) Long.remainderUnsigned(choice, few.count()));
         Member cached = cachedAny(choice);
         if (cached != null) return cached;
-        rows().fill(NO_BYTES, NO_BYTES, end(), head.extent());
+        rows().fill(NO_BYTES, () -> NO_BYTES, end(), head.extent());
         return oneOf(near(random, (int) Math.min(count(), PICKED_FROM)), choice);
     }
 

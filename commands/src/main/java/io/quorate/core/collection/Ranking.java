@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The members of a sorted set, by name, by score and by rank.
@@ -436,7 +437,7 @@ public final class Ranking implements Ranked {
 
     /// Has the order of a set whose ranks are often asked for cached, piece by piece.
     private void fill() {
-        byte[] first = ElementRows.join(RankIndex.ELEMENTS, index().first());
+        Supplier<byte[]> first = () -> ElementRows.join(RankIndex.ELEMENTS, index().first()); // a seek in a cold set
         rows().fill(RankIndex.ELEMENTS, first, RankIndex.BEHIND_GROUPS, head.extent());
     }
 
