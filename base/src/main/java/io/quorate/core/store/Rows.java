@@ -310,9 +310,7 @@ public final class Rows {
             cacheAhead(from, to);
     }
 
-    /// Counts a miss of the collection whose rows begin at a key. True if it has often missed the cache lately, and
-    /// fits
-    /// into it.
+    /// Counts a miss of the collection at a key. True if the collection has often missed the cache, and fits into it.
     ///
     /// @param bytes approximate size of all its rows
     boolean wantsFill(RowKey from, long bytes) {

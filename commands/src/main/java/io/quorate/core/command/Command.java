@@ -116,7 +116,7 @@ public record Command(
         /// Allowed for a client that has subscriptions and speaks RESP2.
         FOR_SUBSCRIBERS,
         /// Uses nothing but its connection, and has a short reply. So it needs neither a transaction nor a commit.
-        /// It gets no random numbers.
+        /// The seed of its random numbers is always 0.
         CONNECTION_ONLY
     }
 

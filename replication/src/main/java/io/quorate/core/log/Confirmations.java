@@ -114,7 +114,7 @@ public final class Confirmations {
             return isLeased(now);
         }
 
-        /// True if [#isLeased()] is, and would request nothing.
+        /// True if leases prove that no other node leads, and more than half of their length is left.
         boolean hasFreshLease() {
             return mayLease() && isLeased(holderNanos.getAsLong() + leaseTerms.lengthNanos() / 2);
         }

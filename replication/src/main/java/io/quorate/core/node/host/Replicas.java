@@ -137,7 +137,7 @@ public final class Replicas {
         nowNanos = env::monotonicNanos;
         this.log = log.apply(new LogListener());
         this.outbox = new Outbox(shard, env, rules);
-        // The wall clock may be set, forwards and back, so it must not time leases.
+        // The wall clock may be set, forwards and back. So it never times a grant, and only shortens a held lease.
         LongSupplier clock = rules.hold(Rule.LEASE_IS_MONOTONIC) ? env::monotonicNanos : () -> env.wallMicros() * 1_000;
         confirmations =
                 new Confirmations(self, this::send, leaseTerms, clock, new LeaseClock(clock, env::wallMicros), rules);
